@@ -12,6 +12,7 @@ use lab_kit::measure::numbers::counted;
 use lab_kit::{Chunk, Listing, Missing, chunk};
 use labs::LABS;
 use labs::finder::{self, Entry};
+use labs::problems::{self, Listed};
 use labs::terms::{TERMS, Term};
 use wasm_bindgen_futures::spawn_local;
 use widgets::tag;
@@ -140,9 +141,11 @@ impl Search {
 }
 
 /// What a search finds of each kind, best first.
+#[derive(Default)]
 struct Hits {
     labs: Vec<&'static Listing>,
     pages: Vec<&'static Page>,
+    problems: Vec<&'static Listed>,
     terms: Vec<&'static Term>,
     is_corrected: bool,
 }
@@ -153,26 +156,37 @@ impl Hits {
         let mut entries = finder::labs();
         entries.extend(PAGES.iter().map(|page| Entry::new(page.title, &[page.keywords], &[])));
         entries.extend(TERMS.iter().map(|term| Entry::new(term.name, term.forms, &[])));
+        let first_problem = entries.len();
+        entries.extend(
+            problems::LIST
+                .iter()
+                .map(|problem| Entry::new(problem.name, &[problem.also, "design"], &[])),
+        );
         let ranking = finder::rank(&entries, search);
         let from = |first| ranking.places.iter().filter_map(move |place| place.checked_sub(first));
         if ranking.is_corrected {
             // No card has these words, but a story or a lesson may.
             let labs: Vec<_> = LABS.iter().filter(|lab| line(lab, search).is_some()).collect();
             if !labs.is_empty() {
-                return Hits { labs, pages: Vec::new(), terms: Vec::new(), is_corrected: false };
+                return Hits { labs, ..Hits::default() };
             }
         }
         Hits {
             labs: from(0).filter_map(|nth| LABS.get(nth)).collect(),
             pages: from(LABS.len()).filter_map(|nth| PAGES.get(nth)).collect(),
-            terms: from(LABS.len() + PAGES.len()).map(|nth| &TERMS[nth]).collect(),
+            terms: from(LABS.len() + PAGES.len()).filter_map(|nth| TERMS.get(nth)).collect(),
+            problems: from(first_problem).map(|nth| &problems::LIST[nth]).collect(),
             is_corrected: ranking.is_corrected,
         }
     }
 
     fn status(&self) -> String {
-        let kinds =
-            [(self.pages.len(), "page"), (self.labs.len(), "lab"), (self.terms.len(), "term")];
+        let kinds = [
+            (self.pages.len(), "page"),
+            (self.problems.len(), "mock interview"),
+            (self.labs.len(), "lab"),
+            (self.terms.len(), "term"),
+        ];
         let counts = kinds.into_iter().filter(|(count, _)| *count > 0);
         let counts: Vec<_> = counts.map(|(count, kind)| counted(count as u64, kind)).collect();
         match (counts.is_empty(), self.is_corrected) {
@@ -209,6 +223,11 @@ fn find(search: &str, card: Card<'_>) -> Found {
         tag!(li).child(link).child(tag!(p).text(page.about))
     };
     let pages = tag!(ul).children(hits.pages.iter().map(page));
+    let problems = tag!(ul).children(hits.problems.iter().map(|problem| {
+        let link =
+            tag!(a, href: Route::MockInterview(problem.key.to_owned()).write()).text(problem.name);
+        tag!(li).child(link).child(tag!(p).text(problem.prompt))
+    }));
     let labs = tag!(div, class: "cards beside")
         .children(hits.labs.iter().map(|lab| result(lab, search, card)));
     let entries = finder::labs();
@@ -221,6 +240,7 @@ fn find(search: &str, card: Card<'_>) -> Found {
     };
     let results = tag!(div, class: "found")
         .child(section("found-pages", "Pages", hits.pages.is_empty()).child(pages))
+        .child(section("found-pages", "Mock interviews", hits.problems.is_empty()).child(problems))
         .child(section("found-labs", "Labs", hits.labs.is_empty()).child(labs))
         .child(section("found-terms", "Terms", hits.terms.is_empty()).child(terms).maybe(more));
     Found { status: hits.status(), results: Some(results) }

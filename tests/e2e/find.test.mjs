@@ -30,6 +30,9 @@ test("the search ranks titles first, forgives a typing mistake, and finds terms 
   assert.deepEqual(await found("teacher", "pages"), ["#/teach"]);
   assert.deepEqual(await found("embed", "pages"), ["#/teach"]);
   assert.deepEqual(await found("interview", "pages"), ["#/interview", "#/interview/cards"]);
+  for (const [words, key] of [["url shortener", "short-links"], ["uber", "rides"], ["design Dropbox", "file-sync"]]) {
+    assert.deepEqual(await found(words, "pages"), [`#/interview/mock/${key}`]);
+  }
   assert.deepEqual(await found("weather", "labs"), []);
   await page.getByRole("status").filter({ hasText: "Nothing has these words" }).waitFor();
   await found("read", "terms");

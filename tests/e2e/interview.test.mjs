@@ -22,7 +22,7 @@ async function assertAccessible(page) {
 async function clarify(page) {
   await page.getByRole("button", { name: /currencies/ }).click();
   await see(page, "it does not use up a question");
-  for (const name of [/How long/, /language/, /cost/, /worse/, /receipt/, /server is down/]) {
+  for (const name of [/How long/, /language/, /worse/, /receipt/, /server is down/]) {
     await page.getByRole("button", { name }).click();
   }
   await see(page, "No questions left.");
@@ -58,12 +58,9 @@ async function estimate(page) {
 
 async function nameEntities(page) {
   await page.getByRole("button", { name: /^Charge/ }).click();
-  await page.getByRole("button", { name: /^Ledger/ }).click();
+  await page.getByRole("button", { name: /^Payment record/ }).click();
   await press(page, "Check the entities");
-  await press(page, "Next: POST /payments");
-  await page.getByRole("group", { name: "POST /payments reads" }).locator(":focus").click();
-  await press(page, "Check the calls");
-  await see(page, "It must write Charge");
+  await see(page, "POST /payments");
   await assertAccessible(page);
   await press(page, "Next: Design");
 }
@@ -99,7 +96,7 @@ async function readElsewhere(link, expected) {
   await see(page, "its text is damaged");
   page.once("dialog", (dialog) => dialog.accept());
   await press(page, "Start over");
-  await see(page, "6 questions left.");
+  await see(page, "5 questions left.");
   await page.evaluate(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException("", "QuotaExceededError");
@@ -112,7 +109,7 @@ async function readElsewhere(link, expected) {
   await close();
 }
 
-test("an interview survives a reload, and ends on one page that a link carries", async () => {
+test("an interview survives a reload, and ends on a report that a link carries", async () => {
   const { page, complaints, close } = await newTab({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" });
   await page.goto(`${site}#/interview`);
   await see(page, "Start a mock interview: Link shortener");
@@ -123,7 +120,12 @@ test("an interview survives a reload, and ends on one page that a link carries",
   await nameEntities(page);
   await page.getByText("Stuck?", { exact: true }).click();
   await press(page, "Start from a first design");
+  await press(page, "Size it");
+  await see(page, "104 calls a second × 5 ms");
+  await see(page, "At full size it misses “p99 of pay");
+  await assertAccessible(page);
   await press(page, "Start the deep dive");
+  await see(page, "A retried charge");
   await diveDeep(page);
 
   page.once("dialog", (dialog) => dialog.dismiss());
@@ -131,17 +133,19 @@ test("an interview survives a reload, and ends on one page that a link carries",
   await press(page, "Copy link");
   const link = await page.getByLabel("Link to this report").inputValue();
   const sections = await results(page);
-  assert.match(sections.join(), /4 of 6 found.*2 of 3 right.*1 of 2 right.*launch-day SLOs, with help.*supplied 1 fix.*points.*Trade-offs.*Labs/);
+  assert.match(sections.join(), /The model answer.*3 of 5 found.*2 of 3 right.*Design: 1 of 20 points.*A fix was shown.*follow-ups.*Trade-offs.*Labs/);
   const [file] = await Promise.all([page.waitForEvent("download"), press(page, "Save as Markdown")]);
   assert.match(await readFile(await file.path(), "utf8"), /```mermaid.*## 2\. Estimate: 2 of 3 right/s);
   for (const format of ["A4", "Letter"]) {
     const pdf = await page.pdf({ format, margin: { top: "1cm", right: "1cm", bottom: "1cm", left: "1cm" } });
-    assert.equal(pdf.toString("latin1").match(/\/Type \/Page\b/g).length, 1, format);
+    assert.ok(pdf.toString("latin1").match(/\/Type \/Page\b/g).length <= 2, format);
   }
+  await page.goBack();
+  await see(page, "That was the last question");
   await page.getByRole("button", { name: /^Estimate/ }).click();
   await see(page, "9.1 times too low");
   await page.getByRole("link", { name: "Mock interview" }).click();
-  await page.getByRole("link", { name: /^Payment service.*Deep dive: \d+ of \d+ points/ }).waitFor();
+  await page.getByRole("link", { name: /^Payment service.*Design: 1 of 20 · Deep dive: \d+ of \d+/ }).waitFor();
   assert.deepEqual(complaints, []);
   await close();
   await readElsewhere(link, sections);

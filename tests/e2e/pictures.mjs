@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import { animation } from "./support/animation.mjs";
 import { linkTo } from "./support/board.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
+import { openModelAnswer, sizeIt } from "./support/interview.mjs";
 import { openLab } from "./support/lab.mjs";
 
 // A preview is fetched by others for every link that is shared, so it is kept small.
@@ -20,7 +21,7 @@ const PICTURES = [
   { path: "docs/whiteboard.png", ...DOCS, show: judgedDesign },
   { path: "docs/board.png", ...DOCS, show: retryStorm },
   { path: "docs/review.png", ...DOCS, show: reviewedDesign },
-  { path: "docs/interview.png", ...DOCS, show: deepDive },
+  { path: "docs/interview.png", ...DOCS, show: sizedFeed },
   { path: "docs/scripts.png", ...DOCS, show: refutedScript },
   { path: "docs/on-call.png", ...DOCS, show: incident },
 ];
@@ -66,17 +67,9 @@ async function reviewedDesign(page) {
   await page.locator(".review-stage:not([data-behind]) .review-fixed").waitFor({ state: "attached" });
 }
 
-async function deepDive(page) {
-  const press = (name) => page.getByRole("button", { name, exact: true }).click();
-  await page.addInitScript(() => localStorage.setItem("faultline.interview.short-links", '{"format":1,"step":"design"}'));
-  await page.goto(`${process.env.FAULTLINE_URL}#/interview/mock/short-links`);
-  await page.getByText("Stuck?", { exact: true }).click();
-  await press("Start from a first design");
-  await press("Start the deep dive");
-  await page.getByRole("radio", { name: "db" }).check();
-  await press("Lock in and watch");
-  await press("Show the answer");
-  await page.locator(".dive[data-phase=answer] .review-stage:not([data-behind])").waitFor();
+async function sizedFeed(page) {
+  await openModelAnswer(page, "feed");
+  await sizeIt(page);
 }
 
 async function refutedScript(page) {

@@ -35,6 +35,7 @@ pub fn time_first(project: &Project, tools: &Toolbox) -> Result<()> {
         "fast_play.mjs",
         "busy_page.mjs",
         "design_verdicts.mjs",
+        "design_sizes.mjs",
         "design_reviews.mjs",
         "board_drag.mjs",
         "board_live.mjs",

@@ -13,7 +13,7 @@ const RECORD: &str = ".chunks.json";
 const PARTS: [&str; 2] = ["page_", "worker_"];
 
 /// ... and what a lab does for real, its charts, tools and search, which are wanted once the lab itself is here.
-const OF_LAB: [&str; 10] = [
+const OF_LAB: [&str; 11] = [
     "real_",
     "page_board_",
     "page_live_",
@@ -21,6 +21,7 @@ const OF_LAB: [&str; 10] = [
     "page_below_",
     "page_tools_",
     "page_review_",
+    "page_size_",
     "page_interview_",
     "worker_review_",
     "worker_search_",

@@ -1,4 +1,4 @@
-//! Makes the lab's tables from `problems/*.toml` and `designs/examples.txt`, so that a problem needs no code.
+//! Makes the lab's tables from `problems`, `interviews` and `designs/examples.txt`, so that a problem needs no code.
 //!
 //! Each table is a constant of its own, so that a chunk of the page has only the words that it shows.
 
@@ -27,13 +27,14 @@ struct Problem {
     title: String,
     challenge: String,
     answer: String,
-    listed: String,
-    text: String,
+    key: String,
+    format_1: String,
     test: String,
 }
 
 fn main() {
     println!("cargo::rerun-if-changed=problems\ncargo::rerun-if-changed=designs");
+    println!("cargo::rerun-if-changed=interviews");
     if let Err(why) = generate() {
         eprintln!("{why}");
         process::exit(1);
@@ -42,12 +43,10 @@ fn main() {
 
 fn generate() -> Result<()> {
     let (mut examples, mut problems) = (examples()?, Vec::new());
-    for file in fs::read_dir("problems").map_err(|why| format!("problems: {why}"))?.flatten() {
-        let name = file.file_name().display().to_string();
-        let Some(key) = name.strip_suffix(".toml") else { continue };
-        let path = format!("problems/{name}");
+    for key in keys_in("problems")? {
+        let path = format!("problems/{key}.toml");
         let (example, problem) =
-            problem(key, &read(&path)?).map_err(|why| format!("{path}: {why}"))?;
+            problem(&key, &read(&path)?).map_err(|why| format!("{path}: {why}"))?;
         examples.push(example);
         problems.push(problem);
     }
@@ -57,13 +56,60 @@ fn generate() -> Result<()> {
     };
     problems.sort_by_key(|problem| problem.number);
     table("problems", &problems, |problem| &problem.brief)?;
-    table("listed", &problems, |problem| &problem.listed)?;
-    table("texts", &problems, |problem| &problem.text)?;
+    table("format_1", &problems, |problem| &problem.format_1)?;
+    interviews(&problems)?;
     write("tests", &String::from_iter(problems.iter().map(|problem| problem.test.as_str())))?;
     problems.sort_by_key(|problem| problem.rank);
     table("titles", &problems, |problem| &problem.title)?;
     table("challenges", &problems, |problem| &problem.challenge)?;
     table("answers", &problems, |problem| &problem.answer)
+}
+
+/// Those that are also challenges come first, in the same order.
+fn interviews(problems: &[Problem]) -> Result<()> {
+    let mut keys = keys_in("interviews")?;
+    let position = |key: &String| problems.iter().position(|problem| problem.key == *key);
+    keys.sort_by_key(|key| (position(key).unwrap_or(usize::MAX), key.clone()));
+    let (mut listed, mut texts) = (String::new(), Vec::new());
+    for key in keys {
+        let path = format!("interviews/{key}.toml");
+        let file = read(&path)?;
+        listed += &listing(&key, &file).map_err(|why| format!("{path}: {why}"))?;
+        texts.push(file);
+    }
+    write("listed", &format!("&[{listed}]"))?;
+    write("texts", &format!("&{texts:?}"))
+}
+
+fn listing(key: &str, file: &str) -> Result<String> {
+    let root = parse(file)?;
+    let words = |name| text(&root, &format!("interview.{name}"));
+    let (name, prompt, also) = (words("name")?, words("prompt")?, words("also")?);
+    Ok(format!("Listed {{ key: {key:?}, name: {name:?}, prompt: {prompt:?}, also: {also:?} }},\n"))
+}
+
+/// The texts for attempts of format 1. A newer problem has none.
+fn format_1(key: &str, challenge: &str) -> Result<String> {
+    let Ok(differences) = read(&format!("interviews/format-1/{key}.toml")) else {
+        return Ok(String::new());
+    };
+    let solution = read(&format!(
+        "designs/solutions/{}.toml",
+        text(&parse(&differences)?, "interview.solution")?
+    ))?;
+    Ok(format!("({key:?}, [{challenge:?}, {solution:?}, {differences:?}]),\n"))
+}
+
+/// The names of a folder's TOML files, without their ending.
+fn keys_in(folder: &str) -> Result<Vec<String>> {
+    let files = fs::read_dir(folder).map_err(|why| format!("{folder}: {why}"))?.flatten();
+    Ok(files
+        .filter_map(|file| Some(file.file_name().to_str()?.strip_suffix(".toml")?.to_owned()))
+        .collect())
+}
+
+fn parse(file: &str) -> Result<DeValue<'_>> {
+    Ok(DeValue::Table(DeTable::parse(file).map_err(|why| why.to_string())?.into_inner()))
 }
 
 fn read(path: &str) -> Result<String> {
@@ -113,7 +159,7 @@ fn example_type(mut examples: Vec<Example>) -> Result<String> {
 }
 
 fn problem(key: &str, file: &str) -> Result<(Example, Problem)> {
-    let root = DeValue::Table(DeTable::parse(file).map_err(|why| why.to_string())?.into_inner());
+    let root = parse(file)?;
     let (design, _) =
         file.split_once("\n[challenge]\n").ok_or("“challenge” must follow the design")?;
     let (shipped, _) = file.split_once("\n[test]\n").ok_or("“test” must end the file")?;
@@ -134,9 +180,7 @@ fn problem(key: &str, file: &str) -> Result<(Example, Problem)> {
         text: design.to_owned(),
     };
     let rank = get(&root, "challenge.rank").map_or("challenge.number", |_| "challenge.rank");
-    let (name, prompt) = (text(&root, "interview.name")?, text(&root, "interview.prompt")?);
     let (challenge, answer) = challenge(key, &root)?;
-    let solution = read(&format!("designs/solutions/{}.toml", text(&root, "interview.solution")?))?;
     let problem = Problem {
         number: example.number,
         rank: number(&root, rank)? as usize,
@@ -144,8 +188,8 @@ fn problem(key: &str, file: &str) -> Result<(Example, Problem)> {
         title: format!("({title:?}, &[]),\n"),
         challenge,
         answer,
-        listed: format!("Listed {{ key: {key:?}, name: {name:?}, prompt: {prompt:?} }},\n"),
-        text: format!("({shipped:?}, {solution:?}),\n"),
+        key: key.to_owned(),
+        format_1: format_1(key, shipped)?,
         test: format!("brief!({}, {key:?});\n", key.replace('-', "_")),
     };
     Ok((example, problem))

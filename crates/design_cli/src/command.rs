@@ -4,21 +4,22 @@ use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
 
-use crate::{check, import, judge, problems, review};
+use crate::{check, import, judge, problems, review, size};
 
 /// The examples of `--help`, from the command's name on.
-pub const EXAMPLES: [&str; 8] = [
+pub const EXAMPLES: [&str; 9] = [
     "problems designs",
     "review designs/tickets.toml",
     "review designs/tickets.toml --markdown > review.md",
     "review designs/tickets.toml --fix > fixed.toml",
     "review fixed.toml --baseline designs/tickets.toml",
     "judge designs/tickets.toml designs/feed.toml",
+    "size designs/tickets.toml > sized.toml",
     "check designs/tickets.toml",
     "import traces.json > design.toml",
 ];
 
-/// Review a system design, judge it against its SLOs, or import it from traces.
+/// Review a system design, judge it against its SLOs, size it, or import it from traces.
 ///
 /// A design is a TOML file of components, data, endpoints, flows and service level objectives (SLOs).
 /// The lab Whiteboard shows and saves such files. `faultline design problems` writes some to start from.
@@ -32,6 +33,7 @@ pub struct Design {
 pub enum Action {
     Review(review::Review),
     Judge(judge::Judge),
+    Size(size::Size),
     Import(import::Import),
     Check(check::Check),
     #[command(visible_alias = "briefs")]
@@ -50,6 +52,7 @@ impl Action {
         match self {
             Action::Review(review) => review.run(),
             Action::Judge(judge) => judge.run(),
+            Action::Size(size) => size.run(),
             Action::Import(import) => import.run(),
             Action::Check(check) => check.run(),
             Action::Problems(problems) => problems.run(),

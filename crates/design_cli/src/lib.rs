@@ -15,6 +15,7 @@ mod problems;
 mod program;
 mod progress;
 mod review;
+mod size;
 
 pub use command::{Design, EXAMPLES};
 pub use program::main as program;

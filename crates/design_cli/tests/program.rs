@@ -88,3 +88,16 @@ fn the_workflow_fails_a_pull_request_only_for_what_it_adds() {
         );
     }
 }
+
+#[test]
+fn size_prints_a_design_or_names_the_limit() {
+    let problem = |key| format!("size crates/chapters/whiteboard/problems/{key}.toml");
+    let (code, out, err) = run(&problem("tickets"));
+    assert!(code == 0 && err.contains("2,000 calls a second × 4 ms = 8 busy cores"), "{err}");
+    assert_eq!(design::Design::read(&out).unwrap().parts[0].machines(), 5);
+    let (code, out, err) = run(&problem("short-links"));
+    assert!(code == 1 && out.is_empty() && err.contains("No size helps db: one row gets"), "{err}");
+    let json: serde_json::Value = run(&(problem("short-links") + " --json")).1.parse().unwrap();
+    assert!(json["limits"][0]["component"] == "db" && json["cost"].is_null(), "{json}");
+    assert_eq!(run("size missing.toml").0, 64);
+}

@@ -13,7 +13,6 @@ use chat_room::bounds::{Key, Name, OutOfBounds, RoomName, Text};
 use chat_room::protocol::{Ask, Tell};
 use design_interview::attempt::Attempt;
 use design_interview::estimate::Quantity;
-use design_interview::problem::Problem;
 use design_interview::report::Report;
 use http_cache::demo_origin::{DemoOrigin, Request};
 use labs_network::chat::journal::Journal;
@@ -301,10 +300,12 @@ fn typed_estimates() {
 
 #[test]
 fn links_of_interviews() {
-    let problem = Problem::read(labs::problems::text("short-links").unwrap()).unwrap();
+    let editions = [Attempt::default(), Attempt::read(r#"{"format":1}"#).unwrap()]
+        .map(|attempt| labs::problems::read("short-links", &attempt).unwrap());
     check!().for_each(|bytes: &[u8]| {
         let Ok(attempt) = Attempt::read(&String::from_utf8_lossy(bytes)) else { return };
-        let report = |attempt| Report::new(&problem, attempt).markdown(None, |_| None);
+        let problem = &editions[usize::from(attempt.is_format_1())];
+        let report = |attempt| Report::new(problem, attempt).markdown(None, |_| None);
         let sent = Attempt::read(&attempt.for_link().write()).expect("what we write");
         assert_eq!(report(&sent), report(&attempt));
     });

@@ -11,9 +11,10 @@ use crate::chapters::{CHAPTERS, module_of};
 const KIT: &str = "crates/lab_kit/src/";
 
 /// The whiteboard's top folders, each with the path by which its files name it.
-const WHITEBOARD: [(&str, &str); 8] = [
+const WHITEBOARD: [(&str, &str); 9] = [
     ("crates/libs/design/src/", "crate::"),
     ("crates/libs/design_interview/src/", "crate::"),
+    ("crates/libs/design_size/src/", "crate::"),
     ("crates/libs/design_review/src/", "crate::"),
     ("crates/libs/design_sim/src/", "crate::"),
     ("crates/libs/design_import/src/", "crate::"),

@@ -1,4 +1,4 @@
-//! Step 3: the entities, and what each call reads and writes. The problem's data and flows are the answer.
+//! Step 3: the entities. The problem's data is the answer. Format 1 also scores what each call reads and writes.
 
 use crate::problem::{Call, Entity, Problem};
 use design::{Flow, Keys};
@@ -70,12 +70,9 @@ impl Choices {
         self.uses.contains(&Use(call.flow.clone(), access, entity.key.clone()))
     }
 
-    /// What is wrong with the choices for one call, each with its reason.
-    pub fn corrections(&self, problem: &Problem, call: &Call) -> Vec<String> {
+    /// Whether the reads and writes of one call are right.
+    pub fn fits(&self, problem: &Problem, call: &Call, flow: &Flow) -> bool {
         let design = &problem.design;
-        let Some(flow) = design.flows.iter().find(|flow| flow.name == call.flow) else {
-            return Vec::new();
-        };
         // A feed may be gathered from its posts when it is read.
         let is_source = |posts: &Entity, feeds: &[String]| {
             design.data.iter().any(|data| {
@@ -83,31 +80,18 @@ impl Choices {
                     && matches!(&data.keys, Keys::FeedOf(source) if posts.data.contains(source))
             })
         };
-        let mut corrections = Vec::new();
-        for entity in on_board(problem) {
+        on_board(problem).all(|entity| {
             let is_in = |data: &[String]| entity.data.iter().any(|name| data.contains(name));
             let [must_read, must_write] = Access::ALL.map(|access| is_in(&access.data(flow)));
             let [reads, writes] = Access::ALL.map(|access| self.has(call, access, entity));
             let gathers = on_board(problem).any(|posts| {
                 is_source(posts, &entity.data) && self.has(call, Access::Reads, posts)
             });
-            let (name, is_free) = (&entity.name, is_in(&call.may_use));
-            if must_read && !reads && !gathers {
-                corrections.push(format!("It must read {name}: its result depends on that data."));
-            }
-            if must_write && !writes {
-                corrections.push(format!("It must write {name}, or its effect is lost."));
-            }
+            let may_write = must_write || is_in(&call.may_use);
             // A call may read what it is about to write.
-            if reads && !(must_read || must_write || is_free || is_source(entity, &flow.reads)) {
-                corrections.push(format!(
-                    "It need not read {name}: its result does not depend on that data."
-                ));
-            }
-            if writes && !(must_write || is_free) {
-                corrections.push(format!("It need not write {name}: that data stays as it is."));
-            }
-        }
-        corrections
+            let may_read = must_read || may_write || is_source(entity, &flow.reads);
+            (if reads { may_read } else { !must_read || gathers })
+                && if writes { may_write } else { !must_write }
+        })
     }
 }

@@ -6,6 +6,7 @@ pub mod api;
 pub mod attempt;
 pub mod deep_dive;
 pub mod estimate;
+pub mod loads;
 pub mod problem;
 pub mod report;
 pub mod requirements;

@@ -1,9 +1,10 @@
-//! The page on which an interview ends. It needs no simulation, and its lists are cut to fit one sheet of paper.
+//! The page on which an interview ends. It needs no simulation.
 
 use crate::attempt::{Attempt, Clock, MINUTES, Step, clock_time};
-use crate::deep_dive::{Repair, Round, TradeOff, trade_offs};
+use crate::deep_dive::{Mark, Repair, Round, Stake, TradeOff, total, trade_offs};
 use crate::estimate::Sheet;
-use crate::problem::Problem;
+use crate::loads;
+use crate::problem::{FollowUp, Problem, Rubric};
 use design::Design;
 use design::export::{destination, escape, mermaid};
 use number_words::{count, list, things};
@@ -21,10 +22,41 @@ pub struct Report {
     pub time: String,
     /// The final design, unless its text is damaged.
     pub design: Option<Design>,
+    /// Format 1 has none.
+    pub comparison: Option<Comparison>,
+    pub follow_ups: Vec<FollowUp>,
     pub sections: [Section; 5],
     pub trade_offs: Vec<TradeOff>,
     /// The slugs of the labs to revisit: those for the lost points, or else those of the problem.
     pub labs: Vec<String>,
+}
+
+/// The final design and the model answer, both sized for the whole load.
+pub struct Comparison {
+    pub own: Option<design_size::Sheet>,
+    pub model: design_size::Sheet,
+    /// Each component of the model answer: its name, its size, and why it is there.
+    pub reasons: Vec<[String; 3]>,
+}
+
+impl Comparison {
+    fn new(problem: &Problem, rubric: &Rubric, design: Option<&Design>) -> Comparison {
+        let model = loads::sheet(problem, &problem.answer);
+        let reason = |(name, why): &(String, String)| {
+            Some([
+                name.clone(),
+                model.rows.iter().find(|row| row.part == *name)?.size.clone(),
+                why.clone(),
+            ])
+        };
+        // A link can carry any design.
+        let own = design.filter(|design| crate::task::foul(design, &problem.design).is_none());
+        Comparison {
+            own: own.map(|design| loads::sheet(problem, design)),
+            reasons: rubric.reasons.iter().filter_map(reason).collect(),
+            model,
+        }
+    }
 }
 
 /// The result of one step.
@@ -54,6 +86,13 @@ impl Grade {
     }
 }
 
+/// Of points, and the most.
+impl From<(u32, u32)> for Grade {
+    fn from((points, most): (u32, u32)) -> Grade {
+        if (1..most).contains(&points) { Grade::Half } else { (points > 0).into() }
+    }
+}
+
 impl From<bool> for Grade {
     fn from(is_right: bool) -> Grade {
         if is_right { Grade::Right } else { Grade::Wrong }
@@ -79,8 +118,14 @@ impl Report {
         let design = Design::read(attempt.final_design()).ok();
         let mut labs = attempt.deep_dive.labs();
         if labs.is_empty() {
-            labs.extend(problem.labs.iter().map(|(slug, _)| slug.as_str()));
+            for slug in &problem.labs {
+                labs.extend((!labs.contains(&slug.as_str())).then_some(slug.as_str()));
+            }
         }
+        let rubric = problem.rubric.as_ref();
+        let comparison = rubric.map(|rubric| Comparison::new(problem, rubric, design.as_ref()));
+        let design =
+            comparison.as_ref().and_then(|both| Some(both.own.as_ref()?.design.clone())).or(design);
         Report {
             title: format!("Mock interview: {}", problem.name),
             prompt: problem.prompt.clone(),
@@ -89,11 +134,16 @@ impl Report {
                 requirements(problem, attempt),
                 estimate(problem, attempt),
                 api(problem, attempt),
-                slos(problem, attempt),
+                rubric.map_or_else(
+                    || slos(problem, attempt),
+                    |rubric| first_drawing(rubric, attempt),
+                ),
                 deep_dive(attempt),
             ],
             trade_offs: design.iter().flat_map(trade_offs).take(TRADE_OFFS_MAX).collect(),
             design,
+            comparison,
+            follow_ups: rubric.map(|rubric| rubric.follow_ups.clone()).unwrap_or_default(),
             labs: labs.into_iter().take(LABS_MAX).map(str::to_owned).collect(),
         }
     }
@@ -124,6 +174,25 @@ impl Report {
             );
             blocks.push(note.clone());
         }
+        if let Some(Comparison { model, reasons, .. }) = &self.comparison {
+            blocks.push(format!(
+                "## The model answer: {}\n\n```mermaid\n{}```",
+                model.price_words(),
+                mermaid(&model.design)
+            ));
+            blocks.push(
+                reasons
+                    .iter()
+                    .map(|[name, size, why]| format!("- **{name}** ({size}): {}\n", escape(why)))
+                    .collect(),
+            );
+            blocks.push("## Usual follow-ups, not scored".to_owned());
+        }
+        blocks.extend(self.follow_ups.iter().map(|FollowUp { ask, answer, lab: slug }| {
+            let link = lab(slug)
+                .map(|(title, address)| format!(" [{title}](<{}>)", destination(&address)));
+            format!("**{}** {}{}", escape(ask), escape(answer), link.unwrap_or_default())
+        }));
         if !self.trade_offs.is_empty() {
             blocks.push("## Trade-offs to say aloud".to_owned());
         }
@@ -149,6 +218,11 @@ impl Report {
 /// How an attempt stands, in a few words for the list of problems.
 pub fn summary(attempt: &Attempt) -> String {
     match attempt.step {
+        Step::Report if !attempt.deep_dive.first.is_empty() => {
+            let ((points, most), dive) =
+                (total(&attempt.deep_dive.first), attempt.deep_dive.score());
+            format!("Design: {points} of {most} · Deep dive: {} of {}", dive.0, dive.1)
+        }
         Step::Report => format!("Deep dive: {}", deep_dive(attempt).result),
         step => format!("At step {}: {}", step.number(), step.name()),
     }
@@ -189,7 +263,9 @@ fn estimate(problem: &Problem, attempt: &Attempt) -> Section {
 }
 
 fn api(problem: &Problem, attempt: &Attempt) -> Section {
-    let needed: Vec<_> = crate::api::on_board(problem).map(|entity| entity.name.clone()).collect();
+    let chosen =
+        problem.entities.iter().filter(|entity| attempt.api.entities.contains(&entity.key));
+    let chosen = Vec::from_iter(chosen.map(|entity| entity.name.clone()));
     let wrong = problem.entities.iter().filter(|entity| !attempt.api.is_right(entity));
     let wrong: String = wrong
         .map(|entity| {
@@ -200,9 +276,17 @@ fn api(problem: &Problem, attempt: &Attempt) -> Section {
             )
         })
         .collect();
-    let mut findings = vec![(wrong.is_empty(), format!("Entities: {}.{wrong}", list(&needed)))];
-    for (call, flow) in problem.calls.iter().zip(&problem.design.flows) {
-        let is_right = attempt.api.corrections(problem, call).is_empty();
+    let mut findings = vec![(
+        wrong.is_empty(),
+        format!(
+            "You chose {}.{wrong}",
+            if chosen.is_empty() { "none".to_owned() } else { list(&chosen) }
+        ),
+    )];
+    for (call, flow) in
+        problem.calls.iter().zip(&problem.design.flows).filter(|_| attempt.api.are_calls_checked)
+    {
+        let is_right = attempt.api.fits(problem, call, flow);
         let corrected = if is_right { "" } else { "Corrected: " };
         findings.push((
             is_right,
@@ -212,6 +296,37 @@ fn api(problem: &Problem, attempt: &Attempt) -> Section {
     Section::counted(Step::Api, "right", findings)
 }
 
+fn first_drawing(rubric: &Rubric, attempt: &Attempt) -> Section {
+    let (first, last) = (&attempt.deep_dive.first, &attempt.deep_dive.last);
+    if first.is_empty() {
+        return Section::counted(Step::Design, "", Vec::new());
+    }
+    let finding = |Mark { label, finding, points, most }: &Mark| {
+        (
+            (u32::from(*points), u32::from(*most)).into(),
+            format!("{label} ({points} of {most}). {finding}."),
+        )
+    };
+    let ((points, most), mut note) =
+        (total(first), "These points are for your first drawing.".to_owned());
+    if first != last {
+        note += &format!(" With all repairs it would earn {}.", total(last).0);
+    }
+    if attempt.took_first_design {
+        note += " You took the given first design.";
+    }
+    if rubric.is_light {
+        note += " A few machines carry this load, so the points are for correctness, and cost is not scored.";
+    }
+    Section {
+        step: Step::Design,
+        result: format!("{points} of {most} points"),
+        findings: first.iter().map(finding).collect(),
+        note,
+    }
+}
+
+/// Step 4 in format 1.
 fn slos(problem: &Problem, attempt: &Attempt) -> Section {
     let progress = &attempt.deep_dive;
     let findings = progress.slos.iter().map(|slo| match slo.value.as_str() {
@@ -220,7 +335,9 @@ fn slos(problem: &Problem, attempt: &Attempt) -> Section {
     });
     let mut note =
         "These results are for the final design, and only under launch day’s faults.".to_owned();
-    let is_left = |round: &&Round| matches!(round.repair, Repair::Open | Repair::NoneKnown);
+    let is_left = |round: &&Round| {
+        matches!(round.repair, Repair::Open | Repair::NoneKnown | Repair::Explained)
+    };
     let left = progress.answered().filter(is_left).count() as u64;
     if left > 0 {
         note += &format!(" The deep dive left {} unfixed.", things(left, "weakness", "weaknesses"));
@@ -245,22 +362,26 @@ fn slos(problem: &Problem, attempt: &Attempt) -> Section {
 
 fn deep_dive(attempt: &Attempt) -> Section {
     let finding = |round: &Round| {
-        let grade = match round.score() {
-            (0, _) => Grade::Wrong,
-            (points, most) if points < most => Grade::Half,
-            _ => Grade::Right,
-        };
         let Round { title, finding, repair, .. } = round;
         let guess = if round.is_right { "Right" } else { "Wrong" };
         let event = if finding.contains(title) { String::new() } else { format!("{title}. ") };
-        (grade, format!("{event}{finding}. {guess} prediction. {}.", repair.label()))
+        let (points, most) = round.score();
+        let rest = match round.stake {
+            Stake::Flat => repair.label().to_owned(),
+            Stake::Fix => format!("{}{} ({points} of {most})", repair.label(), round.help()),
+            Stake::Nothing => format!("Only that is scored ({points} of {most})"),
+        };
+        (round.score().into(), format!("{event}{finding}. {guess} prediction. {rest}."))
     };
     let (points, most) = attempt.deep_dive.score();
     Section {
         step: Step::DeepDive,
         result: format!("{points} of {most} points"),
         findings: attempt.deep_dive.answered().map(finding).collect(),
-        note: "A right prediction is one point. Needing no fix, or making your own, is another."
+        note: match attempt.is_format_1() {
+            true => "A right prediction is one point. Needing no fix, or making your own, is another.",
+            false => "A right prediction is one point. Needing no fix, or making your own, is three. A hint or a failed check costs one of those.",
+        }
             .to_owned(),
     }
 }

@@ -9,7 +9,7 @@ use std::cell::RefCell;
 use std::future::poll_fn;
 use std::pin::Pin;
 use std::rc::Rc;
-use std::task::Poll;
+use std::task::{Context, Poll, Waker};
 
 pub type Task<'a, T> = Pin<Box<dyn Future<Output = T> + 'a>>;
 
@@ -172,4 +172,32 @@ pub async fn join_until<T>(mut tasks: Vec<Task<'_, T>>, is_last: &dyn Fn(&T) -> 
 
 pub async fn join<T>(tasks: Vec<Task<'_, T>>) -> Vec<T> {
     join_until(tasks, &|_| false).await
+}
+
+/// A result that takes trials.
+#[derive(Default)]
+pub enum Job<T> {
+    #[default]
+    Idle,
+    Running(Task<'static, T>),
+    Done(Rc<T>),
+}
+
+impl<T> Job<T> {
+    /// Begins the work if it is new, and goes on with it.
+    pub fn poll(&mut self, work: impl FnOnce() -> Task<'static, T>) -> Option<Rc<T>> {
+        if matches!(self, Job::Idle) {
+            *self = Job::Running(work());
+        }
+        if let Job::Running(task) = self
+            && let Poll::Ready(result) = task.as_mut().poll(&mut Context::from_waker(Waker::noop()))
+        {
+            *self = Job::Done(Rc::new(result));
+        }
+        if let Job::Done(result) = self { Some(result.clone()) } else { None }
+    }
+
+    pub fn result(&self) -> Option<&T> {
+        if let Job::Done(result) = self { Some(result) } else { None }
+    }
 }

@@ -1,4 +1,4 @@
-//! The list of keys, and that of the templates.
+//! The list of keys, that of the templates, and the sizes for the design.
 
 use crate::message::{Dialog, FileMsg, Msg};
 use design::Design;
@@ -6,6 +6,7 @@ use labs_whiteboard::internal::TEMPLATES;
 use std::rc::Rc;
 use web_sys::HtmlDialogElement;
 use whiteboard_editor::surface;
+use whiteboard_review::page::sizing;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -20,6 +21,7 @@ const KEYS: [(&str, &str); 4] = [
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub dialog: Dialog,
+    pub design: Rc<Design>,
     pub send: Callback<Msg>,
 }
 
@@ -34,9 +36,14 @@ impl Component for Modal {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { dialog, send } = ctx.props();
+        let Props { dialog, design, send } = ctx.props();
         let (title, note, body) = match dialog {
             Dialog::Keys => ("Keys", "On a Mac, press ⌘ in place of Ctrl.", keys()),
+            Dialog::Size => (
+                "Sizes for this load",
+                "They are for the rates of the clients, without the slider. Only what has shards or replicas gets more.",
+                tag!(div).child(sizing::offer((design.clone(), send.reform(Msg::ApplySizes)))),
+            ),
             Dialog::Templates => (
                 "Templates",
                 "Each starts a new design. Your edits stay in My designs.",

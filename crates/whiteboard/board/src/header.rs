@@ -1,4 +1,4 @@
-//! The head of the page: the title with its menu, undo, *Text*, *Share* and *Review*.
+//! The head of the page: the title with its menu, undo, *Text*, *Share*, *Size it* and *Review*.
 
 use crate::host::Host;
 use crate::message::{Dialog, FileMsg, Msg, ShareMsg, button};
@@ -54,6 +54,7 @@ pub fn Header(props: &Props) -> Html {
     };
     let text = tag!(button, id: "editor-text", class: "own-wide", hidden: *is_empty || *is_reviewing,
         "aria-pressed": (status.fold == Some(Fold::Text)).to_string());
+    let size = tag!(button, id: "own-size", class: "own-wide", hidden: !props.has_traffic || *is_reviewing);
     let review = tag!(button, id: "own-review", class: (!is_reviewing).then_some("go"),
         hidden: !props.has_traffic && !is_reviewing);
     let keys = tag!(button, class: "own-sign own-wide", "aria-label": "Keys", title: "Keys");
@@ -63,6 +64,7 @@ pub fn Header(props: &Props) -> Html {
         .child(button(text, "Text", send, Msg::Editor(ToEditor::Fold(Fold::Text))))
         .child(tag!(button, popovertarget: SHARE, hidden: *is_empty).text("Share"))
         .child(share(props))
+        .child(button(size, "Size it", send, Msg::Dialog(Some(Dialog::Size))))
         .child(button(
             review,
             if *is_reviewing { "Back to the board" } else { "Review" },
@@ -105,6 +107,10 @@ fn menu(props: &Props) -> Tag {
         .child(item("SLOs and faults", has_design, fold(Fold::Run)))
         .child(item("Add my faults to the design", props.has_hand_faults, Msg::KeepFaults))
         .child(item("Data and regions", has_design, fold(Fold::Things)))
+        .maybe(
+            (props.has_traffic && !props.is_reviewing)
+                .then(|| on_phone("Size it", Msg::Dialog(Some(Dialog::Size)))),
+        )
         .child(item("Compare", props.has_traffic, Msg::File(FileMsg::Compare)))
         .child(item("Open in the lab", props.has_traffic, Msg::File(FileMsg::OpenLab)))
         .child(tag!(hr))

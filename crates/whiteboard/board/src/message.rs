@@ -1,5 +1,7 @@
 //! All that can happen to the page.
 
+use design::Design;
+use std::rc::Rc;
 use web_sys::File;
 use whiteboard_editor::hub::{Status, ToEditor};
 use whiteboard_editor::traces::Next;
@@ -18,6 +20,7 @@ pub enum Msg {
     EditorShows(Status),
     Editor(ToEditor),
     Title(String),
+    ApplySizes(Rc<Design>),
     /// Writes the faults by hand into the design.
     KeepFaults,
     ToggleReview,
@@ -65,6 +68,7 @@ pub enum ShareMsg {
 pub enum Dialog {
     Keys,
     Templates,
+    Size,
 }
 
 #[derive(Clone)]

@@ -37,6 +37,11 @@ impl Board {
         foul(changed).filter(|_| foul(&self.design).is_none())
     }
 
+    /// Whether sizes are left to a later step.
+    pub fn is_structure(&self) -> bool {
+        self.task.as_ref().is_some_and(|task| task.is_structure)
+    }
+
     /// The third-party APIs of the task that are still in the palette. Their absence is no foul.
     pub fn missing_providers(&self) -> Vec<&Part> {
         self.task.as_ref().map(|task| missing_providers(&self.design, task)).unwrap_or_default()

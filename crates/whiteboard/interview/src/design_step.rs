@@ -1,9 +1,10 @@
 //! The step *Design*: the workbench, with the API as a checklist and the requirements that were asked for.
 
 use super::workbench::{self, Workbench};
-use design::{Design, Flow};
+use design::Flow;
+use design_interview::problem::Problem;
 use design_interview::task::{self, Gap};
-use lab_kit::measure::numbers::{amount, count, duration};
+use lab_kit::measure::numbers::{amount, bytes, count, duration};
 use std::rc::Rc;
 use whiteboard_editor::board::Board;
 use whiteboard_editor::hint;
@@ -12,24 +13,20 @@ use widgets::tag::Tag;
 use yew::prelude::*;
 
 const BY_PRESSES: &str = " Or press one, and then the other.";
-const SHARE: &str = "Sizes and prices are for that share. \
-    A popular key gets less load, more of the data fits a cache, and fewer machines can fail.";
-const READY: &str = "Press a component to size it, or an arrow for its options. \
-    Load and faults come in the deep dive.";
+const READY: &str =
+    "Press a database or cache to shard or replicate it, or an arrow for its options.";
+const FIRST_PRESS: &str = "The first drawing that you size is scored: on load, on faults, and on the death of each machine.";
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The problem's first design.
-    pub task: Rc<Design>,
+    pub problem: Rc<Problem>,
     /// It is empty before the first edit.
     pub text: Rc<str>,
     /// The requirements that were asked for, in words.
     pub slos: Vec<String>,
     pub budget: Option<u32>,
-    /// The name of each flow, with its signature.
-    pub api: Vec<(String, String)>,
-    /// The board has one in so many requests of the whole system.
-    pub one_in: u32,
+    /// Whether the first drawing has been handed in.
+    pub is_scored: bool,
     pub on_text: Callback<String>,
     pub on_first_design: Callback<()>,
     pub on_done: Callback<()>,
@@ -43,9 +40,10 @@ struct Status {
 }
 
 impl Status {
-    fn of((text, given): &(Rc<str>, Rc<Design>)) -> Status {
+    fn of((text, problem): &(Rc<str>, Rc<Problem>)) -> Status {
+        let given = &problem.design;
         let design = workbench::model(text, given).design;
-        let board = Board { design: design.clone(), task: Some(workbench::rules(given)) };
+        let board = Board { design: design.clone(), task: Some(Rc::new(problem.board_rules())) };
         let foul = task::foul(&design, given);
         let gaps = task::gaps(&design, given);
         let how = if design.parts.is_empty() { BY_PRESSES } else { "" };
@@ -59,31 +57,31 @@ impl Status {
 
 #[component]
 pub fn DesignStep(props: &Props) -> Html {
-    let Props { task, text, on_text, .. } = props;
-    let status = use_memo((text.clone(), task.clone()), Status::of);
+    let Props { problem, text, on_text, .. } = props;
+    let status = use_memo((text.clone(), problem.clone()), Status::of);
     let ready = || ("Each call reaches its data.".to_owned(), READY.to_owned());
     let (state, advice) = status.obstacle.clone().unwrap_or_else(ready);
     let next = tag!(p, id: "design-next", role: "status", "data-ready": status.obstacle.is_none())
         .child(tag!(b).text(state))
         .text(advice);
     let calls =
-        task.flows.iter().enumerate().map(|(index, flow)| {
+        problem.design.flows.iter().enumerate().map(|(index, flow)| {
             call(props, flow, status.gaps.iter().all(|gap| gap.flow != index))
         });
     let top: Html = tag!(div, class: "design-step")
         .child(tag!(h2, class: "unseen").text("Design"))
         .child(next)
         .child(tag!(ul, "aria-label": "API").children(calls))
-        .maybe(share(props.one_in))
+        .child(tag!(p, class: "tone-soft").text(scope(problem)))
         .child(requirements(&props.slos))
         .into();
     let foot: Html = foot(props, status.obstacle.is_none()).into();
-    html!(<Workbench text={text.clone()} {task} {on_text} budget={props.budget} {top} {foot} />)
+    html!(<Workbench text={text.clone()} {problem} {on_text} budget={props.budget} {top} {foot} />)
 }
 
 /// A line of the checklist, with the figures that a service is sized by.
 fn call(props: &Props, flow: &Flow, is_done: bool) -> Tag {
-    let signature = props.api.iter().find(|(name, _)| *name == flow.name);
+    let signature = props.problem.calls.iter().find(|call| call.flow == flow.name);
     let (class, state, sign) =
         if is_done { ("tone-ok", "done", "✓") } else { ("tone-soft", "to do", "○") };
     let work = match flow.work.as_micros() {
@@ -92,22 +90,22 @@ fn call(props: &Props, flow: &Flow, is_done: bool) -> Tag {
     };
     let name = tag!(span)
         .child(tag!(strong).text(format!("{} ", flow.name)))
-        .maybe(signature.map(|(_, signature)| tag!(code).text(signature.clone())));
+        .maybe(signature.map(|call| tag!(code).text(call.signature.clone())));
     tag!(li)
         .child(tag!(span, class: class, role: "img", "aria-label": state).text(sign))
         .child(name)
         .child(tag!(span, class: "tone-soft").text(format!("{}/s{work}", amount(flow.rate))))
 }
 
-/// The share of the estimated load that is simulated, and what that gives away.
-fn share(one_in: u32) -> Option<Tag> {
-    (one_in > 1).then(|| {
-        let summary =
-            format!("About 1 in {} requests is simulated, which is easier", count(one_in));
-        tag!(details, class: "design-share")
-            .child(tag!(summary).text(summary))
-            .child(tag!(p).text(SHARE))
-    })
+/// What the design is for.
+fn scope(problem: &Problem) -> String {
+    let stored = problem.design.data.iter().filter(|data| data.stored > 0);
+    let stored =
+        stored.map(|data| format!(" Stored in {}: {}.", data.name, bytes(data.stored as f64)));
+    match problem.rubric {
+        None => format!("Sizes and prices are for 1 in {} requests.", count(problem.scale.one_in)),
+        Some(_) => format!("This is the whole load, at its peak.{}", String::from_iter(stored)),
+    }
 }
 
 fn requirements(slos: &[String]) -> Tag {
@@ -119,11 +117,11 @@ fn requirements(slos: &[String]) -> Tag {
 }
 
 fn foot(props: &Props, is_ready: bool) -> Tag {
-    let (given, on_text, on_first_design) =
-        (props.task.clone(), props.on_text.clone(), props.on_first_design.clone());
+    let (problem, on_text, on_first_design) =
+        (props.problem.clone(), props.on_text.clone(), props.on_first_design.clone());
     let take = tag!(button).text("Start from a first design").on_click(move |_| {
         on_first_design.emit(());
-        on_text.emit(task::first_design(&given).write());
+        on_text.emit(problem.first.write());
     });
     let stuck = tag!(details, class: "design-stuck")
         .child(tag!(summary).text("Stuck?"))
@@ -131,8 +129,11 @@ fn foot(props: &Props, is_ready: bool) -> Tag {
             tag!(p).text("A simple design with weaknesses replaces yours. The report will say so."),
         )
         .child(take);
+    let is_structure = props.problem.rubric.is_some();
+    let warning =
+        tag!(small, hidden: !is_structure || props.is_scored || !is_ready).text(FIRST_PRESS);
     let done = tag!(button, class: "go", disabled: !is_ready, "aria-describedby": "design-next")
-        .text("Start the deep dive")
+        .text(if is_structure { "Size it" } else { "Start the deep dive" })
         .clicked(props.on_done.reform(drop));
-    tag!(div, class: "design-foot").child(stuck).child(done)
+    tag!(div, class: "design-foot").child(warning).child(stuck).child(done)
 }

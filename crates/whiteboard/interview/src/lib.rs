@@ -11,10 +11,12 @@ mod design_step;
 mod diagram;
 mod estimate;
 mod form;
+mod history;
 mod host;
 mod page;
 mod report;
 mod requirements;
+mod sized;
 mod storage;
 mod workbench;
 

@@ -7,10 +7,10 @@ use super::form::{Edit, Form};
 use super::host::{Host, Props};
 use super::report::{LINK_KEY, ReportPage};
 use super::storage::Kept;
-use super::{api, diagram, estimate, requirements};
-use design::Design;
+use super::{api, diagram, estimate, history, requirements, sized};
 use design_interview::attempt::{Attempt, Step};
 use design_interview::problem::Problem;
+use gloo::events::EventListener;
 use lab_kit::document;
 use lab_kit::web::library::LOCAL;
 use labs_whiteboard::problems;
@@ -39,7 +39,7 @@ pub fn draw(Props { address, host }: Props) -> Html {
             .into()
     };
     let (key, query) = address.split_once('?').unwrap_or((&address, ""));
-    let Some(problem) = problems::text(key).and_then(|text| Problem::read(text).ok()).map(Rc::new)
+    let Some(problem) = problems::LIST.iter().map(|listed| listed.key).find(|known| *known == key)
     else {
         return frame(
             refusal(host, "Nothing is here", format!("There is no design problem “{key}”.")).into(),
@@ -49,7 +49,9 @@ pub fn draw(Props { address, host }: Props) -> Html {
         return html!(<Interview {key} {problem} {host} />);
     };
     frame(match document::unpack(packed).and_then(|text| Ok(Attempt::read(&text)?)) {
-        Ok(attempt) => html!(<ReportPage key={packed} {problem} {attempt} is_sent=true {host} />),
+        Ok(attempt) => {
+            html!(<ReportPage key={packed} problem={edition(problem, &attempt)} attempt={attempt.clone()} is_sent=true {host} />)
+        }
         Err(why) => refusal(
             host,
             "The report cannot be opened",
@@ -57,6 +59,10 @@ pub fn draw(Props { address, host }: Props) -> Html {
         )
         .into(),
     })
+}
+
+fn edition(key: &str, attempt: &Attempt) -> Rc<Problem> {
+    Rc::new(problems::read(key, attempt).expect("a test reads each listed problem"))
 }
 
 fn refusal(host: Host, title: &'static str, why: String) -> Tag {
@@ -68,22 +74,25 @@ fn refusal(host: Host, title: &'static str, why: String) -> Tag {
 
 #[derive(PartialEq, Properties)]
 struct InterviewProps {
-    problem: Rc<Problem>,
+    problem: &'static str,
     host: Host,
 }
 
 struct Interview {
     kept: Kept,
-    task: Rc<Design>,
+    problem: Rc<Problem>,
     /// Whether the latest change was refused, because another tab had gone on.
     is_refused: bool,
     /// The selector of what gets the focus after the next drawing.
     focus: Option<String>,
+    _history: EventListener,
 }
 
 enum Msg {
     Edit(Edit),
     Seconds(u32),
+    /// *Back* or *Forward* has led to this step.
+    Revisit(Step),
     StartOver,
 }
 
@@ -92,18 +101,25 @@ impl Component for Interview {
     type Properties = InterviewProps;
 
     fn create(ctx: &Context<Self>) -> Interview {
-        let problem = &ctx.props().problem;
+        let key = ctx.props().problem;
         let mut kept = Kept::default();
-        kept.load(LOCAL, &problem.key);
+        kept.load(LOCAL, key);
         // No step has been drawn with another attempt.
         kept.is_unseen = false;
-        Interview { kept, task: Rc::new(problem.design.clone()), is_refused: false, focus: None }
+        let _history = history::listen(ctx.link().callback(Msg::Revisit));
+        Interview {
+            problem: edition(key, &kept.attempt),
+            kept,
+            _history,
+            is_refused: false,
+            focus: None,
+        }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let key = &ctx.props().problem.key;
+        let key = ctx.props().problem;
         let (shown, had_failed) = (self.kept.attempt.shown(), self.kept.has_failed);
-        let is_tick = matches!(msg, Msg::Seconds(_));
+        let (is_tick, is_edit) = (matches!(msg, Msg::Seconds(_)), matches!(msg, Msg::Edit(_)));
         let is_made = match msg {
             Msg::StartOver if !gloo::dialogs::confirm(START_OVER) => return false,
             Msg::StartOver => self.kept.start_over(LOCAL, key),
@@ -111,10 +127,16 @@ impl Component for Interview {
                 self.focus = edit.focus;
                 self.kept.change(LOCAL, key, edit.apply)
             }
+            Msg::Revisit(step) => {
+                self.kept.change(LOCAL, key, |attempt| attempt.go_to(step.min(attempt.step)))
+            }
             Msg::Seconds(seconds) => {
                 self.kept.change(LOCAL, key, |it| it.clock.count(it.step, seconds))
             }
         };
+        if self.kept.attempt.is_format_1() != self.problem.rubric.is_none() {
+            self.problem = edition(key, &self.kept.attempt);
+        }
         if !is_tick {
             self.is_refused = !is_made;
         }
@@ -122,6 +144,9 @@ impl Component for Interview {
             return true;
         }
         if self.kept.attempt.shown() != shown {
+            if is_edit {
+                history::push(shown, self.kept.attempt.shown());
+            }
             gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
             self.focus = Some(".mock h1".to_owned());
         }
@@ -129,7 +154,7 @@ impl Component for Interview {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let InterviewProps { problem, host } = ctx.props();
+        let (problem, host) = (&self.problem, &ctx.props().host);
         let form =
             Form { problem, attempt: &self.kept.attempt, on_edit: &ctx.link().callback(Msg::Edit) };
         let start_over =
@@ -143,7 +168,7 @@ impl Component for Interview {
             }
             None => (
                 vec![steps(form), clock(form, ctx.link().callback(Msg::Seconds)), start_over],
-                self.step(form, ctx.props()),
+                self.step(form, *host),
             ),
         };
         let warning =
@@ -169,8 +194,9 @@ impl Component for Interview {
 }
 
 impl Interview {
-    fn step(&self, form: Form<'_>, InterviewProps { problem, host }: &InterviewProps) -> Tag {
-        let (attempt, step) = (&self.kept.attempt, self.kept.attempt.shown());
+    fn step(&self, form: Form<'_>, host: Host) -> Tag {
+        let (problem, attempt, step) =
+            (&self.problem, &self.kept.attempt, self.kept.attempt.shown());
         let filled = |content: Html| {
             let title = tag!(h1, class: "unseen", tabindex: "-1")
                 .text([&problem.name, ": ", step.name()].concat());
@@ -181,18 +207,19 @@ impl Interview {
             Step::Estimate => estimate::draw(form),
             Step::Api => api::draw(form),
             Step::Design if attempt.deep_dive.rounds.is_empty() => {
-                filled(design(form, self.task.clone()))
+                let is_sized = !attempt.sized.is_empty() && attempt.sized == attempt.design;
+                filled(if is_sized { sized::draw(form) } else { design(form, problem.clone()) })
             }
             Step::Design => form
                 .layout(
                     "The design that you drew",
                     "The deep dive’s questions come from it. You change it there, with each fix.",
                 )
-                .child(diagram::draw(&attempt.design))
+                .child(diagram::draw(&attempt.design, problem.rubric.is_some()))
                 .child(tag!(div, class: "mock-foot").child(form.next(Step::DeepDive, true))),
             Step::DeepDive => filled(deep_dive(form, problem.clone())),
             Step::Report => {
-                let (problem, attempt, host) = (problem.clone(), attempt.clone(), *host);
+                let (problem, attempt) = (problem.clone(), attempt.clone());
                 tag!(div).child(html!(<ReportPage {problem} {attempt} is_sent=false {host} />))
             }
         }
@@ -227,17 +254,20 @@ fn clock(form: Form<'_>, on_seconds: Callback<u32>) -> Tag {
     frame.child(time).child(switch)
 }
 
-fn design(form: Form<'_>, task: Rc<Design>) -> Html {
+fn design(form: Form<'_>, problem: Rc<Problem>) -> Html {
     let (known, text) =
         (form.attempt.requirements(form.problem), Rc::<str>::from(form.attempt.design.as_str()));
-    let api: Vec<_> =
-        form.problem.calls.iter().map(|call| (call.flow.clone(), call.signature.clone())).collect();
+
     // An edited design must be handed in again.
     let on_text =
         form.edit(|attempt, text: String| (attempt.design, attempt.step) = (text, Step::Design));
     let on_first_design = form.edit(|attempt, ()| attempt.took_first_design = true);
-    let (one_in, on_done) = (form.problem.scale.one_in, form.go_to::<()>(Step::DeepDive));
-    html!(<DesignStep {task} {text} slos={known.notes()} budget={known.budget()} {api} {one_in} {on_text} {on_first_design} {on_done} />)
+    let on_done = match problem.rubric {
+        Some(_) => form.edit_and_focus(Some(".mock h1".to_owned()), |attempt, ()| attempt.size()),
+        None => form.go_to(Step::DeepDive),
+    };
+    let is_scored = !form.attempt.first_drawing.is_empty();
+    html!(<DesignStep {problem} {text} slos={known.notes()} budget={known.budget()} {is_scored} {on_text} {on_first_design} {on_done} />)
 }
 
 fn deep_dive(form: Form<'_>, problem: Rc<Problem>) -> Html {
@@ -246,5 +276,6 @@ fn deep_dive(form: Form<'_>, problem: Rc<Problem>) -> Html {
     let (text, progress) =
         (Rc::<str>::from(form.attempt.design.as_str()), form.attempt.deep_dive.clone());
     let on_progress = form.edit(|attempt, progress| attempt.deep_dive = progress);
-    html!(<DeepDive {problem} {unasked} {text} {progress} {on_progress} on_done={form.go_to::<()>(Step::Report)} />)
+    let first = form.attempt.first_drawing.clone();
+    html!(<DeepDive {problem} {unasked} {first} {text} {progress} {on_progress} on_done={form.go_to::<()>(Step::Report)} />)
 }

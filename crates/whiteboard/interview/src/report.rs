@@ -1,4 +1,4 @@
-//! The report: one page to print, to send as a link, or to save as Markdown.
+//! The report: a page to print, to send as a link, or to save as Markdown.
 
 use super::diagram;
 use super::form::{mark, note};
@@ -6,8 +6,8 @@ use super::host::Host;
 use design::Design;
 use design_interview::attempt::{Attempt, clock_time};
 use design_interview::problem::Problem;
-use design_interview::report::{Report, SCOPE, Section};
-use design_interview::task;
+use design_interview::report::{Comparison, Report, SCOPE, Section};
+use design_interview::{loads, task};
 use lab_kit::web::{clipboard, download};
 use lab_kit::{Lab, document};
 use labs_whiteboard::whiteboard::Whiteboard;
@@ -32,8 +32,14 @@ pub struct Props {
 }
 
 impl Props {
-    /// The address of a design on the whiteboard, with the budget that the deep dive has granted.
+    /// The address of a design as launch day runs it. Format 1 has the budget that the deep dive has granted.
     fn board_address(&self, design: &Design) -> String {
+        if self.problem.rubric.is_some() {
+            return format!(
+                "#/board?design={}",
+                document::pack(&loads::share(&self.problem, design).write())
+            );
+        }
         let mut judged = task::judged(design, &self.problem.design);
         task::raise_budget(&mut judged, self.attempt.extra_budget());
         task::raise_budget(&mut judged, task::balancer_price(design));
@@ -114,6 +120,14 @@ impl Component for ReportPage {
         });
         let labs = report.labs.iter().filter_map(|slug| (host.lab)(slug));
         let labs = labs.map(|(title, address)| tag!(li).child(tag!(a, href: address).text(title)));
+        let follow_ups = report.follow_ups.iter().map(|follow_up| {
+            let lab = (host.lab)(&follow_up.lab)
+                .map(|(title, address)| tag!(a, href: address).text(title));
+            tag!(li)
+                .child(tag!(b).text(follow_up.ask.clone()))
+                .child(tag!(span).text([" ", &follow_up.answer, " "].concat()))
+                .maybe(lab)
+        });
         let titled =
             |title: &'static str, list: Tag| tag!(section).child(tag!(h2).text(title)).child(list);
         tag!(article, class: "mock-report")
@@ -122,11 +136,22 @@ impl Component for ReportPage {
             .maybe(is_sent.then(|| tag!(p, class: "tone-wait").text(AS_RECORDED)))
             .child(tag!(ul, class: "mock-scores").children(report.sections.iter().map(score)))
             .child(self.tools(ctx, &report))
-            .child(diagram::draw(attempt.final_design()))
+            .child(
+                report
+                    .comparison
+                    .as_ref()
+                    .map_or_else(|| diagram::draw(attempt.final_design(), false), comparison),
+            )
             .child(
                 tag!(div, class: "mock-columns")
                     .children(report.sections.iter().map(|section| result(section, attempt))),
             )
+            .maybe((!report.follow_ups.is_empty()).then(|| {
+                titled(
+                    "Usual follow-ups, not scored",
+                    tag!(ul, class: "mock-columns").children(follow_ups),
+                )
+            }))
             .maybe((!report.trade_offs.is_empty()).then(|| {
                 titled(
                     "Trade-offs to say aloud",
@@ -147,10 +172,13 @@ impl ReportPage {
         } else {
             ("", "Choose another problem")
         };
-        let board = report.design.as_ref().map(|design| {
-            let address = ctx.props().board_address(design);
-            tag!(a, class: "button", href: address).text("Open on the whiteboard")
-        });
+        let is_sound = report.comparison.as_ref().is_none_or(|both| both.own.is_some());
+        let board = Design::read(ctx.props().attempt.final_design()).ok().filter(|_| is_sound).map(
+            |design| {
+                let address = ctx.props().board_address(&design);
+                tag!(a, class: "button", href: address).text("Open on the whiteboard")
+            },
+        );
         let buttons = tag!(div, class: "row")
             .child(
                 tag!(button, class: "go")
@@ -172,6 +200,29 @@ impl ReportPage {
             .maybe(self.link.clone().map(field))
             .child(tag!(p, class: "mock-note", role: "status").text(self.status))
     }
+}
+
+fn comparison(both: &Comparison) -> Tag {
+    let side = |title: &'static str, sheet: &design_size::Sheet| {
+        tag!(section)
+            .child(tag!(h2).text(title))
+            .child(note(["At full size: ", &sheet.price_words()].concat()))
+            .child(diagram::of_sheet(sheet))
+    };
+    let reasons = both.reasons.iter().map(|[name, size, why]| {
+        tag!(li)
+            .child(tag!(b).text(name.clone()))
+            .child(tag!(span, class: "tone-soft").text([" (", size, ") "].concat()))
+            .text(why.clone())
+    });
+    tag!(div, class: "mock-pair")
+        .maybe(both.own.as_ref().map(|own| side("Your final design", own)))
+        .child(side("The model answer", &both.model))
+        .child(
+            tag!(section)
+                .child(tag!(h2).text("Why the model answer has each component"))
+                .child(tag!(ul, class: "mock-columns").children(reasons)),
+        )
 }
 
 fn score(section: &Section) -> Tag {

@@ -1,6 +1,7 @@
 //! The whiteboard's board and editor without a run. As on a real whiteboard, nothing shows how the design fares.
 
 use design::Design;
+use design_interview::problem::Problem;
 use design_interview::task;
 use design_sim::simulation::Simulation;
 use kernel::Tone;
@@ -22,8 +23,7 @@ pub const STYLES: [&str; 3] =
 pub struct Props {
     /// A bare design.
     pub text: Rc<str>,
-    /// The problem's first design.
-    pub task: Rc<Design>,
+    pub problem: Rc<Problem>,
     pub on_text: Callback<String>,
     /// The dollars a month that all components may cost.
     #[prop_or_default]
@@ -50,7 +50,7 @@ impl Component for Workbench {
         let props = ctx.props();
         Workbench {
             reading: reading(props),
-            rules: rules(&props.task),
+            rules: Rc::new(props.problem.board_rules()),
             size: Measured::default(),
             shared: SharedState::default(),
         }
@@ -58,8 +58,8 @@ impl Component for Workbench {
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
         let props = ctx.props();
-        if (&props.text, &props.task, props.budget) != (&old.text, &old.task, old.budget) {
-            (self.reading, self.rules) = (reading(props), rules(&props.task));
+        if (&props.text, &props.problem, props.budget) != (&old.text, &old.problem, old.budget) {
+            (self.reading, self.rules) = (reading(props), Rc::new(props.problem.board_rules()));
         }
         true
     }
@@ -100,11 +100,6 @@ impl Component for Workbench {
     }
 }
 
-/// The task that each edit of a bare design must keep.
-pub fn rules(given: &Design) -> Rc<Design> {
-    Rc::new(task::bare(&task::rules(given)))
-}
-
 /// The design of a stored text. An empty or damaged text stands for the start.
 pub fn model(text: &str, given: &Design) -> Simulation {
     Simulation::of_text(text)
@@ -114,9 +109,9 @@ pub fn model(text: &str, given: &Design) -> Simulation {
         .expect("the clients of a problem are a design")
 }
 
-/// The diagram, with its price as the headline.
+/// The diagram. Where it has sizes, its price is the headline.
 fn reading(props: &Props) -> Rc<Reading> {
-    let model = model(&props.text, &props.task);
+    let model = model(&props.text, &props.problem.design);
     let price = task::price(&model.design);
     let (margin, tone) = match props.budget {
         Some(budget) if price > budget => {
@@ -125,8 +120,14 @@ fn reading(props: &Props) -> Rc<Reading> {
         Some(budget) => (format!(", budget ${}", count(budget)), Tone::Plain),
         None => (String::new(), Tone::Plain),
     };
-    let text = task::price_words(&model.design) + &margin;
+    let is_structure = props.problem.rubric.is_some();
+    let text = if is_structure {
+        "A structure, without sizes".to_owned()
+    } else {
+        task::price_words(&model.design) + &margin
+    };
     Rc::new(Reading {
+        is_structure,
         summary: format!("Your design: {text}"),
         headline: Headline { text, tone, guilt: None },
         ..Reading::at_rest(model)

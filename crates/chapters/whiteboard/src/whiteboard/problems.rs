@@ -1,4 +1,7 @@
-//! The design problems as mock interviews. `build.rs` writes both tables from the folder `problems`.
+//! The problems of the mock interview. `build.rs` writes these tables from the folder `interviews`.
+
+use design_interview::attempt::Attempt;
+use design_interview::problem::Problem;
 
 /// A problem in a list, which needs neither its file nor the engine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -6,23 +9,21 @@ pub struct Listed {
     pub key: &'static str,
     pub name: &'static str,
     pub prompt: &'static str,
+    /// Its usual names, with commas between them.
+    pub also: &'static str,
 }
 
 pub static LIST: &[Listed] = include!(concat!(env!("OUT_DIR"), "/listed.rs"));
 
-/// The file and the solution of each problem of the list.
-static TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/texts.rs"));
+/// The file of each problem of the list.
+static TEXTS: &[&str] = include!(concat!(env!("OUT_DIR"), "/texts.rs"));
+static FORMAT_1: &[(&str, [&str; 3])] = include!(concat!(env!("OUT_DIR"), "/format_1.rs"));
 
-/// The file of a problem, without its table `test`.
-pub fn text(key: &str) -> Option<&'static str> {
-    texts(key).map(|(file, _)| file)
-}
-
-/// The design of the solution that a problem's `why` describes first.
-pub fn solution(key: &str) -> Option<&'static str> {
-    texts(key).map(|(_, solution)| solution)
-}
-
-fn texts(key: &str) -> Option<(&'static str, &'static str)> {
-    LIST.iter().position(|problem| problem.key == key).map(|at| TEXTS[at])
+/// A problem with the rules under which an attempt has begun.
+pub fn read(key: &str, attempt: &Attempt) -> Option<Problem> {
+    let text = TEXTS[LIST.iter().position(|problem| problem.key == key)?];
+    match FORMAT_1.iter().find(|old| old.0 == key && attempt.is_format_1()) {
+        Some((_, texts)) => Problem::read_format_1(key, text, *texts).ok(),
+        None => Problem::read(key, text).ok(),
+    }
 }

@@ -74,6 +74,8 @@ pub struct Design {
     pub run: Run,
     pub places: Places,
     pub notes: Vec<Note>,
+    /// Whether it is a task whose solutions have no sizes. No file can say so.
+    pub is_structure: bool,
     /// The table `case`: each key with its texts. They are no part of a run, and `design_sim::case` reads their meaning.
     pub case: Vec<(String, Vec<String>)>,
     pub prevention: Option<Prevention>,

@@ -36,7 +36,9 @@ impl Design {
         let mut needs = Vec::new();
         for write in &flow.writes {
             let fetched = flow.fetches.iter().filter(|data| !flow.reads.contains(data));
-            for read in flow.reads.iter().chain(fetched).filter(|read| *read != write) {
+            let is_update = self.data_set(write).is_some_and(|data| data.keys != Keys::New);
+            for read in flow.reads.iter().chain(fetched).filter(|read| *read != write || is_update)
+            {
                 needs.push(Need::Read { read: read.clone(), write: write.clone() });
             }
             if self.data_set(write).is_some_and(|it| it.is_durable && it.keys != Keys::New) {

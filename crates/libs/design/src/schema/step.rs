@@ -149,3 +149,17 @@ impl Verb {
         first.into_iter().chain(second).map(String::as_str)
     }
 }
+
+impl super::Design {
+    /// Whether one run of an endpoint can do several jobs of one key.
+    pub fn can_merge(&self, endpoint: &super::Endpoint) -> bool {
+        endpoint.stages.iter().flatten().all(|step| match &step.verb {
+            _ if step.options.is_compensated || step.options.is_atomic => false,
+            Verb::Work { .. } | Verb::Add { .. } | Verb::Drop { .. } => true,
+            Verb::Write { data, is_new: false, .. } => self
+                .data_set(data)
+                .is_some_and(|data| !data.is_unique && self.key_count(data).is_some()),
+            _ => false,
+        })
+    }
+}

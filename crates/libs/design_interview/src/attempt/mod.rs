@@ -1,7 +1,8 @@
 //! All that a candidate has done in one interview.
 //!
-//! The browser stores it as JSON, and a report's link carries the same. That is format 1 for ever: keep the names
-//! of all fields, and give a new field a default. A key that the problem does not have is ignored.
+//! The browser stores it as JSON, and a report's link carries the same. Keep the names of all fields, and give a new
+//! field a default. A key that the problem does not have is ignored. Format 1 has the same fields as format 2, and other
+//! rules: a share of the load, a budget, and a quiz on the calls. Such an attempt keeps its format and its rules.
 
 #[cfg(test)]
 mod tests;
@@ -12,7 +13,7 @@ use crate::problem::Problem;
 use crate::requirements::Requirements;
 use serde::{Deserialize, Serialize};
 
-const FORMAT: u32 = 1;
+const FORMAT: u32 = 2;
 /// The length of an interview.
 pub const MINUTES: u32 = 45;
 
@@ -65,6 +66,9 @@ pub struct Attempt {
     pub api: Choices,
     /// The design of step 4. It is empty until the first edit.
     pub design: String,
+    /// That design at the first press of *Size it*, and at the latest. The first is scored.
+    pub first_drawing: String,
+    pub sized: String,
     /// Whether the candidate began with the problem's own design.
     pub took_first_design: bool,
     pub deep_dive: Progress,
@@ -117,7 +121,7 @@ impl Attempt {
     /// The attempt of a stored text, or why it is none.
     pub fn read(text: &str) -> Result<Attempt, &'static str> {
         match serde_json::from_str::<Attempt>(text) {
-            Ok(attempt) if attempt.format == FORMAT => Ok(attempt),
+            Ok(attempt) if (1..=FORMAT).contains(&attempt.format) => Ok(attempt),
             Ok(attempt) if attempt.format > FORMAT => {
                 Err("it comes from a newer version of Faultline")
             }
@@ -125,18 +129,34 @@ impl Attempt {
         }
     }
 
+    pub fn is_format_1(&self) -> bool {
+        self.format == 1
+    }
+
     pub fn write(&self) -> String {
-        serde_json::to_string(&Attempt { format: FORMAT, ..self.clone() })
-            .expect("texts, counts and lists are valid JSON")
+        serde_json::to_string(&Attempt {
+            format: if self.is_format_1() { 1 } else { FORMAT },
+            ..self.clone()
+        })
+        .expect("texts, counts and lists are valid JSON")
     }
 
     /// What a report's link carries: only the final design, and only the final estimates.
     pub fn for_link(&self) -> Attempt {
         let mut sent = Attempt { design: self.final_design().to_owned(), ..self.clone() };
         sent.typed.retain(|(key, _)| self.checked.contains(key));
+        (sent.first_drawing, sent.sized) = Default::default();
         sent.deep_dive.design.clear();
         sent.deep_dive.draft.clear();
         sent
+    }
+
+    /// The press of *Size it*.
+    pub fn size(&mut self) {
+        if self.first_drawing.is_empty() {
+            self.first_drawing.clone_from(&self.design);
+        }
+        self.sized.clone_from(&self.design);
     }
 
     pub fn shown(&self) -> Step {

@@ -1,5 +1,6 @@
 use super::*;
 use crate::api::{Access, Use};
+use crate::problem::shipped;
 use crate::report::Report;
 use serde_json::Value;
 
@@ -7,8 +8,7 @@ use serde_json::Value;
 const SAMPLE: &str = include_str!("format-1.json");
 
 fn shortener() -> Problem {
-    Problem::read(include_str!("../../../../chapters/whiteboard/problems/short-links.toml"))
-        .unwrap()
+    shipped::format_1("short-links")
 }
 
 fn assert_kept(old: &Value, new: &Value) {
@@ -34,7 +34,7 @@ fn a_damaged_or_newer_text_is_refused() {
     {
         assert_eq!(Attempt::read(text), Err("its text is damaged"));
     }
-    assert!(Attempt::read(r#"{"format":2}"#).unwrap_err().contains("newer"));
+    assert!(Attempt::read(r#"{"format":3}"#).unwrap_err().contains("newer"));
 }
 
 #[test]
@@ -106,19 +106,20 @@ fn a_link_gives_the_same_report_which_names_help_and_overtime() {
 }
 
 #[test]
-fn a_defensible_call_is_right_and_a_wrong_one_is_corrected() {
-    let feed =
-        Problem::read(include_str!("../../../../chapters/whiteboard/problems/feed.toml")).unwrap();
-    let corrections = |problem: &Problem, reads: &str, writes: &str| {
+fn the_quiz_of_format_1_accepts_a_defensible_call() {
+    let feed = shipped::format_1("feed");
+    let fits = |problem: &Problem, reads: &str, writes: &str| {
         let call = &problem.calls[0];
         let uses = Access::ALL.into_iter().zip([reads, writes]).flat_map(|(access, keys)| {
             keys.split(' ').map(move |key| Use(call.flow.clone(), access, key.to_owned()))
         });
-        Choices { uses: uses.collect(), ..Choices::default() }.corrections(problem, call).concat()
+        Choices { uses: uses.collect(), ..Choices::default() }.fits(
+            problem,
+            call,
+            &problem.design.flows[0],
+        )
     };
-    assert_eq!(corrections(&shortener(), "link clicks", "clicks"), "");
-    assert!(corrections(&shortener(), "link", "").contains("must write Click count"));
-    assert!(corrections(&shortener(), "link", "link clicks").contains("need not write Link"));
-    assert_eq!([corrections(&feed, "feed", ""), corrections(&feed, "post", "")], ["", ""]);
-    assert!(corrections(&feed, "", "").contains("must read"));
+    assert!(fits(&shortener(), "link clicks", "clicks"));
+    assert!(!fits(&shortener(), "link", "") && !fits(&shortener(), "link", "link clicks"));
+    assert_eq!(["feed", "post", ""].map(|reads| fits(&feed, reads, "")), [true, true, false]);
 }

@@ -1,15 +1,18 @@
 //! The choice of the next question.
 //!
-//! An overload comes first, since it hides all else. The SLOs follow while the problem's own budget still holds, so
-//! no later budget can buy off its central difficulty. The rest are growth, and the worst findings of the review.
+//! The problem's own two questions come first, and the death of a machine is always asked. The whole load and launch
+//! day come up if the design fails them. One finding of the review ends the deep dive.
 
-use super::progress::{QUESTIONS_MAX, Repair};
+use super::grade::FullSize;
+use super::progress::{QUESTIONS_MAX, Repair, Stake};
 use super::question::{Question, Scenario};
 use super::subject::{Subject, duties};
+use crate::problem::Rubric;
 use design::Kind;
 use design_review::baseline::Baseline;
 use design_review::schedule::join;
-use design_review::{capacity, experiments, wiring, wording};
+use design_review::{experiments, wiring, wording};
+use design_size::Cure;
 use kernel::Fingerprint;
 use kernel::order::sorted;
 
@@ -24,7 +27,7 @@ const HOLDING: u64 = 3;
 /// The family of a scenario's key, if it is from the review. The earlier tend to do more harm.
 fn family(key: &str) -> Option<u64> {
     Some(match key.split(' ').next()? {
-        "slos" | "load" => return None,
+        "own" | "slos" | "load" => return None,
         "data" => 0,
         "kill" => 1,
         "hang" | "slow" | "outage" => 2,
@@ -35,9 +38,68 @@ fn family(key: &str) -> Option<u64> {
 
 /// The next question, or the one whose key is `stored`. There is none after the last.
 pub async fn next(subject: &Subject, stored: &str) -> Option<Question> {
-    let earlier = Some(&subject.earlier).filter(|earlier| earlier.len() < QUESTIONS_MAX)?;
-    let is_new = |key: &str| earlier.iter().all(|round| round.scenario != key);
-    let ask = |scenario, load| Some(Question::new(scenario, &subject.judged(), load));
+    match &subject.problem.rubric {
+        _ if subject.earlier.len() >= QUESTIONS_MAX => None,
+        Some(rubric) => by_rubric(subject, rubric, stored).await,
+        None => of_format_1(subject, stored).await,
+    }
+}
+
+fn is_new(subject: &Subject, key: &str) -> bool {
+    subject.earlier.iter().all(|round| round.scenario != key)
+}
+
+async fn by_rubric(subject: &Subject, rubric: &Rubric, stored: &str) -> Option<Question> {
+    let earlier = &subject.earlier;
+    let ask = |scenario, load| {
+        Some(Question { stake: Stake::Fix, ..Question::new(scenario, subject, load) })
+    };
+    // A miss that was left would only come up again.
+    let is_clean = earlier.iter().all(|round| round.causes.is_empty() || round.repair.is_applied());
+    let is_news = |full: FullSize| {
+        !full.is_good()
+            && (is_clean
+                || full.run.holds()
+                || full.run.sheet.limits.iter().any(|limit| limit.cure != Cure::FewerCalls))
+    };
+    if let Some(own) = rubric.questions.get(earlier.len())
+        && (earlier.len() < 2 || is_news(FullSize::of(subject).await))
+    {
+        return ask(Scenario::Own(own.clone()), 1.0);
+    }
+    if earlier.iter().any(|round| round.stake == Stake::Nothing) {
+        return None;
+    }
+    let load = subject.bearable_load().await;
+    let baseline =
+        Some(subject.baseline(load).await).filter(|baseline| baseline.run.length() > 0)?;
+    let (watches_data, deaths) = (subject.watches_data(&baseline), subject.deaths(&baseline).await);
+    let scenario = |(experiment, _): &(experiments::Experiment, _)| Scenario::Fault {
+        experiment: experiment.clone(),
+        watches_data,
+    };
+    let weak = deaths
+        .iter()
+        .find(|death| subject.news(&death.1).is_some() && is_new(subject, &scenario(death).key()));
+    let is_first = earlier.iter().all(|round| family(&round.scenario).is_none());
+    let holding = deaths.iter().find(|death| is_first && death.1.symptoms.is_empty());
+    if let Some(death) = weak.or(holding) {
+        return ask(scenario(death), load);
+    }
+    if is_clean
+        && is_new(subject, "slos")
+        && subject.verdict().await.slos.iter().any(|slo| !slo.is_met)
+    {
+        return ask(Scenario::Slos { asks_speed: load == 1.0 }, 1.0);
+    }
+    Some(Question { stake: Stake::Nothing, ..from_review(subject, stored).await? })
+}
+
+/// An overload comes first, since it hides all else. The SLOs follow while the problem's own budget still holds, so
+/// no later budget can buy off its central difficulty. The rest are growth, and the worst findings of the review.
+async fn of_format_1(subject: &Subject, stored: &str) -> Option<Question> {
+    let (earlier, is_new) = (&subject.earlier, |key| is_new(subject, key));
+    let ask = |scenario, load| Some(Question::new(scenario, subject, load));
     let full = subject.baseline(1.0).await;
     let overload = subject.overload(&full).await.filter(|overload| overload.bottleneck.is_some());
     let has_rivals = full.run.usage.iter().any(|usage| usage.part != full.run.usage[0].part);
@@ -50,12 +112,23 @@ pub async fn next(subject: &Subject, stored: &str) -> Option<Question> {
     if earlier.iter().filter_map(|round| family(&round.scenario)).count() >= REVIEWED_MAX {
         return None;
     }
-    let load = overload
-        .map_or(1.0, |overload| capacity::two_digits(0.5 / overload.shortfall.unwrap_or(2.0)));
+    from_review(subject, stored).await
+}
+
+async fn from_review(subject: &Subject, stored: &str) -> Option<Question> {
+    let ask = |scenario, load| Some(Question::new(scenario, subject, load));
+    let load = subject.bearable_load().await;
     let baseline =
         Some(subject.baseline(load).await).filter(|baseline| baseline.run.length() > 0)?;
     let mut all = scenarios(subject, &baseline);
-    all.retain(|scenario| is_new(&scenario.key()));
+    all.retain(|scenario| is_new(subject, &scenario.key()));
+    if subject.is_structure() {
+        // The worst finding would nearly always be a missing timeout. So the kind of fault is drawn first.
+        let kind = |scenario: &Scenario| scenario.key().split(' ').next().map(str::to_owned);
+        let kinds = all.iter().filter_map(kind).filter(|kind| kind != "kill");
+        let drawn = kinds.min_by_key(|kind| Fingerprint::of(&(baseline.design.write(), kind)));
+        all.retain(|scenario| kind(scenario) == drawn);
+    }
     match all.iter().position(|scenario| scenario.key() == stored) {
         Some(nth) => ask(all.swap_remove(nth), load),
         None => ask(choose(subject, &baseline, all).await?, load),

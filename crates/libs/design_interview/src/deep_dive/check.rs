@@ -1,17 +1,18 @@
 //! The check of a repair: the task's rules, the same experiment, and the SLOs that the design met before.
 
 use super::advice;
-use super::answer::Defect;
+use super::answer::{Defect, Exhibit};
+use super::grade::FullSize;
 use super::question::{Question, Scenario};
 use super::subject::{Subject, crash_of_a_writer, death, duties};
-use crate::task;
+use crate::{loads, task};
 use design::{Design, Effect};
 use design_review::baseline::Baseline;
 use design_review::experiments::{self, Experiment};
 use design_review::schedule::{Task, join};
 use design_review::symptom::{self, Cause, Symptom};
 use design_review::trial::Judgement;
-use design_review::{Playback, Replay, wording};
+use design_review::{Playback, wording};
 use number_words::{count, percentage};
 use std::rc::Rc;
 
@@ -19,6 +20,8 @@ use std::rc::Rc;
 const ERRORS_MAX: f64 = 0.005;
 /// The most missed SLOs that a rejection explains.
 const EXPLAINED_MAX: usize = 2;
+
+const TOO_MANY_CALLS: &str = "The design makes more calls than the simulator can run.";
 
 /// The reason why a repair does not pass.
 pub struct Rejection {
@@ -29,8 +32,8 @@ pub struct Rejection {
 
 /// A repair that has passed, beside the design before it.
 pub struct Comparison {
-    pub before: Rc<Replay>,
-    pub after: Rc<Replay>,
+    pub before: Exhibit,
+    pub after: Exhibit,
     /// Each label with its value before and after.
     pub figures: Vec<[String; 3]>,
 }
@@ -69,8 +72,13 @@ fn misses(verdict: &Judgement, counts: &dyn Fn(&str, &str) -> bool) -> Option<St
 }
 
 /// Each SLO that was missed, with its value before and after. The cost has a line of its own.
-fn mended(before: &Judgement, after: &Judgement) -> Vec<[String; 3]> {
-    let missed = before.slos.iter().filter(|slo| !slo.is_met && slo.key != "cost");
+fn mended(
+    before: &Judgement,
+    after: &Judgement,
+    counts: &dyn Fn(&str) -> bool,
+) -> Vec<[String; 3]> {
+    let missed =
+        before.slos.iter().filter(|slo| !slo.is_met && slo.key != "cost" && counts(&slo.key));
     let figures = missed.map(|was| {
         let is = after.slos.iter().find(|slo| slo.label == was.label);
         [was.label.as_str(), &was.value, is.map_or("none", |slo| &slo.value)].map(str::to_owned)
@@ -92,26 +100,52 @@ impl<'a> Check<'a> {
             }))?;
             reject(task::foul(&repaired.design, given))?;
             reject(task::gaps(&repaired.design, given).into_iter().next().map(|gap| gap.sentence))?;
-            if matches!(self.question.scenario, Scenario::Slos { .. }) {
-                let verdict = repaired.verdict().await;
-                let Some(words) = misses(&verdict, &|_, _| true).or(verdict.foul.clone()) else {
-                    return Ok(());
-                };
-                let symptom = repaired.suspect(&verdict).await.map(Box::new);
-                return Err(Rejection { words, symptom });
+            reject(self.new_limit(&repaired))?;
+            match &self.question.scenario {
+                Scenario::Own(own) if own.is_load() => {
+                    let full = FullSize::of(&repaired).await;
+                    let why = full.run.sheet.limits.first().map_or("", |limit| &limit.why);
+                    reject((!full.is_good()).then(|| format!("{}. {why}", full.finding())))?;
+                }
+                Scenario::Own(_) | Scenario::Slos { .. } => self.meets_slos(&repaired).await?,
+                _ => {
+                    let baseline = repaired.baseline(self.defect.load).await;
+                    self.without_faults(&baseline).await?;
+                    self.experiment(&baseline).await?;
+                }
             }
-            let baseline = repaired.baseline(self.defect.load).await;
-            self.without_faults(&baseline).await?;
-            self.experiment(&baseline).await?;
             self.keeps_slos(&repaired).await
         })
     }
 
+    /// A repair must not bring a structure to its first limit.
+    fn new_limit(self, repaired: &Subject) -> Option<String> {
+        self.subject.price().filter(|_| repaired.is_structure())?;
+        let limit = loads::sheet(&repaired.problem, &repaired.design).limits.into_iter().next()?;
+        Some(format!(
+            "Under the whole load, no size would help {}: {}. {}",
+            limit.part, limit.title, limit.why
+        ))
+    }
+
+    fn judges(self, slo: &str) -> bool {
+        self.question.scenario.own().is_none_or(|own| own.judges(slo))
+    }
+
+    async fn meets_slos(self, repaired: &Subject) -> Result<(), Rejection> {
+        let repaired = repaired.under(self.question.scenario.own());
+        let verdict = repaired.verdict().await;
+        reject(verdict.slos.is_empty().then(|| TOO_MANY_CALLS.to_owned()))?;
+        match misses(&verdict, &|key, _| self.judges(key)).or(verdict.foul.clone()) {
+            Some(words) => {
+                Err(Rejection { words, symptom: repaired.suspect(&verdict).await.map(Box::new) })
+            }
+            None => Ok(()),
+        }
+    }
+
     async fn without_faults(self, baseline: &Baseline) -> Result<(), Rejection> {
-        reject(
-            (baseline.run.length() == 0)
-                .then(|| "The design makes more calls than the simulator can run.".to_owned()),
-        )?;
+        reject((baseline.run.length() == 0).then(|| TOO_MANY_CALLS.to_owned()))?;
         let (design, is_load) = (&baseline.design, self.question.scenario == Scenario::Load);
         let before = self.subject.baseline(self.defect.load).await;
         if let Some(overload) = self.subject.overload(baseline).await
@@ -203,7 +237,9 @@ impl<'a> Check<'a> {
 
     /// The figures of an overloaded design are chance, so it has no SLO to keep.
     async fn keeps_slos(self, repaired: &Subject) -> Result<(), Rejection> {
-        if self.defect.is_required || self.defect.load < 1.0 {
+        if self.defect.is_required && self.question.scenario.own().is_none()
+            || self.defect.load < 1.0
+        {
             return Ok(());
         }
         let verdicts = join(vec![self.subject.verdict(), repaired.verdict()]).await;
@@ -219,10 +255,26 @@ impl<'a> Check<'a> {
     }
 
     pub async fn compare(self, design: &Design) -> Comparison {
-        let (repaired, defect) = (self.subject.with(design), self.defect);
+        let (subject, defect) = (self.subject.under(self.question.scenario.own()), self.defect);
+        let repaired = subject.with(design);
+        let cost = |prices: [Option<u32>; 2]| {
+            let [was, is] = prices.map(|price| price.map_or("at a limit".to_owned(), dollars));
+            [
+                if subject.is_structure() { "cost a month, at full size" } else { "cost a month" }
+                    .to_owned(),
+                was,
+                is,
+            ]
+        };
+        let Some((setup, before)) = defect.run.clone() else {
+            let runs = [FullSize::of(&subject).await.run, FullSize::of(&repaired).await.run];
+            let figures = vec![cost(runs.each_ref().map(|run| run.sheet.price()))];
+            let [before, after] = runs.map(|run| Exhibit::Sheet(Rc::new(run)));
+            return Comparison { figures, before, after };
+        };
         let baseline = repaired.baseline(defect.load).await;
         let (system, experiment) = match (&self.question.scenario, &defect.symptom) {
-            (Scenario::Slos { .. }, _) => (&repaired.judged(), None),
+            (Scenario::Own(_) | Scenario::Slos { .. }, _) => (&repaired.judged(), None),
             (Scenario::Data, Some(asked)) => {
                 let crash = asked.experiment.part().and_then(|part| death(&baseline, part));
                 (&baseline.design, Some(crash.unwrap_or_else(|| crash_of_a_writer(&baseline))))
@@ -232,17 +284,14 @@ impl<'a> Check<'a> {
             }
             _ => (&baseline.design, None),
         };
-        let (before, mut after) = (
-            defect.before.clone(),
-            defect.setup.record(&repaired, system, experiment.as_ref()).await,
-        );
+        let mut after = setup.record(&repaired, system, experiment.as_ref()).await;
         after.replay.is_lasting = before.replay.is_lasting;
         if matches!(before.replay.playback, Playback::Counterexample { .. }) {
             after.figure.1 = "none found".to_owned();
         }
         let mut figures = match self.question.scenario {
-            Scenario::Slos { .. } => {
-                mended(&self.subject.verdict().await, &repaired.verdict().await)
+            Scenario::Own(_) | Scenario::Slos { .. } => {
+                mended(&subject.verdict().await, &repaired.verdict().await, &|key| self.judges(key))
             }
             _ => vec![[before.figure.0, before.figure.1, after.figure.1]],
         };
@@ -251,8 +300,9 @@ impl<'a> Check<'a> {
                 .map(|run| percentage((100.0 / run.headroom().max(1.0)).round() / 100.0));
             figures.push(["highest mean utilisation".to_owned(), was, is]);
         }
-        let [was, is] = [&self.subject.design, design].map(|design| dollars(task::price(design)));
-        figures.push(["cost a month".to_owned(), was, is]);
-        Comparison { figures, before: Rc::new(before.replay), after: Rc::new(after.replay) }
+        figures.push(cost([subject.price(), repaired.price()]));
+        let [before, after] =
+            [before.replay, after.replay].map(|replay| Exhibit::Run(Rc::new(replay)));
+        Comparison { figures, before, after }
     }
 }

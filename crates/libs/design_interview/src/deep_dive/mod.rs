@@ -7,13 +7,13 @@
 //! | `progress` | what is stored and reported |
 //! | `subject` | the design that a question is about, and its experiments |
 //! | `question` | the words and choices of a scenario. They never see its outcome. |
+//! | `grade` | the points of a structure |
 //! | `agenda` | which scenario comes next |
 //! | `replay` | the run to watch, with its chart |
 //! | `answer` | what happens, and which choices are true |
 //! | `check` | whether a repair passes |
 //! | `advice` | what a failed check points to |
-//! | `sizing` | services sized for their load |
-//! | `solution` | a fix that passes that check, and the budget that follows from it |
+//! | `solution` | a fix that passes that check |
 //! | `session` | all of it in order |
 //! | `trade_offs` | what to say about the patterns of a design |
 
@@ -21,21 +21,21 @@ mod advice;
 mod agenda;
 mod answer;
 mod check;
+mod grade;
 mod progress;
 mod question;
 mod replay;
 mod session;
-mod sizing;
 mod solution;
 mod subject;
 #[cfg(test)]
 mod tests;
 mod trade_offs;
 
-pub use answer::Answer;
+pub use answer::{Answer, Exhibit};
 pub use check::Comparison;
-pub use progress::{Phase, Progress, QUESTIONS_MAX, Repair, Round, Slo};
+pub use progress::{Mark, Phase, Progress, QUESTIONS_MAX, Repair, Round, Slo, Stake, total};
 pub use question::{Choice, Question, Scenario};
-pub use session::{Command, Session};
+pub use session::{Command, Session, grade_now};
 pub use solution::Solution;
 pub use trade_offs::{TradeOff, trade_offs};

@@ -1,9 +1,12 @@
 //! What a candidate has done in the deep dive. It is stored, and a report shows it without any simulation.
 
 use design_review::trial::JudgedSlo;
+use number_words::{counted, list};
 use serde::{Deserialize, Serialize};
 
 pub const QUESTIONS_MAX: usize = 5;
+/// The points for a design that holds, or that is fixed without a hint at the first check.
+pub const FIX_POINTS: u32 = 3;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
@@ -16,15 +19,49 @@ pub struct Progress {
     pub draft: String,
     /// What the latest check of that repair has found wrong, in lines.
     pub rejection: Option<String>,
-    /// The verdict on the final design. It is empty until the deep dive is over.
+    /// The grades of the first drawing and of the final design. They are empty until the deep dive is over.
+    pub first: Vec<Mark>,
+    pub last: Vec<Mark>,
+    /// What format 1 has in their place: the verdict on the final design.
     pub slos: Vec<Slo>,
+}
+
+/// One line of a design's grade.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Mark {
+    pub label: String,
+    /// What happened, without a full stop.
+    pub finding: String,
+    pub points: u8,
+    pub most: u8,
+}
+
+/// The points of a grade, and the most.
+pub fn total(marks: &[Mark]) -> (u32, u32) {
+    marks
+        .iter()
+        .fold((0, 0), |sum, mark| (sum.0 + u32::from(mark.points), sum.1 + u32::from(mark.most)))
+}
+
+/// What a question scores beyond its prediction.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Stake {
+    /// Format 1: one point for the design, whatever help it took.
+    #[default]
+    Flat,
+    /// [`FIX_POINTS`], less one for the hint and for each failed check.
+    Fix,
+    /// No requirement of the problem demands a fix.
+    Nothing,
 }
 
 /// One question.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Round {
-    /// The key of its scenario: `slos`, `load`, `data`, or a fault such as `kill db`.
+    /// The key of its scenario: `own celebrity`, `slos`, `load`, `data`, or a fault such as `kill db`.
     pub scenario: String,
     /// “The primary of db dies”.
     pub title: String,
@@ -37,6 +74,9 @@ pub struct Round {
     /// The keys of the causes of that finding.
     pub causes: Vec<String>,
     pub repair: Repair,
+    pub stake: Stake,
+    pub has_hint: bool,
+    pub failed_checks: u8,
     /// The dollars a month that its repair has added to the problem's budget.
     pub granted: u32,
     /// The slugs of the labs that teach it.
@@ -64,6 +104,8 @@ pub enum Repair {
     Open,
     /// It was skipped, and no fix is known.
     NoneKnown,
+    /// The model answer was shown, and the design stays as it was.
+    Explained,
     Shown,
     Fixed,
 }
@@ -89,7 +131,8 @@ impl Repair {
             Repair::Open => "Not fixed",
             Repair::NoneKnown => "Not fixed, and no fix is known",
             Repair::Shown => "A fix was shown",
-            Repair::Fixed => "Fixed within the budget",
+            Repair::Fixed => "Fixed",
+            Repair::Explained => "Not fixed. The model answer was shown",
         }
     }
 
@@ -99,19 +142,40 @@ impl Repair {
 }
 
 impl Round {
-    /// Its points, and the most. One is for the prediction, and one for a design that holds or was fixed.
+    /// What the candidate's own fix earns.
+    pub fn fix_points(&self) -> u32 {
+        match self.stake {
+            Stake::Flat => 1,
+            Stake::Fix => FIX_POINTS
+                .saturating_sub(u32::from(self.has_hint) + u32::from(self.failed_checks))
+                .max(1),
+            Stake::Nothing => 0,
+        }
+    }
+
+    /// Its points, and the most. One is for the prediction, and the others for a design that holds or was fixed.
     pub fn score(&self) -> (u32, u32) {
         let holds = matches!(self.repair, Repair::NotNeeded | Repair::Fixed);
-        (
-            u32::from(self.is_right) + u32::from(holds),
-            1 + u32::from(self.repair != Repair::NoneKnown),
-        )
+        let most = match (self.repair, self.stake) {
+            (Repair::NoneKnown, _) => 0,
+            (_, Stake::Fix) => FIX_POINTS,
+            _ => self.fix_points(),
+        };
+        (u32::from(self.is_right) + if holds { self.fix_points() } else { 0 }, 1 + most)
+    }
+
+    /// “, after a hint and 2 failed checks”, or nothing.
+    pub fn help(&self) -> String {
+        let checks = (self.failed_checks > 0).then(|| counted(self.failed_checks, "failed check"));
+        let all =
+            Vec::from_iter(self.has_hint.then(|| "a hint".to_owned()).into_iter().chain(checks));
+        if all.is_empty() { String::new() } else { format!(", after {}", list(&all)) }
     }
 }
 
 impl Progress {
     pub fn is_done(&self) -> bool {
-        !self.slos.is_empty()
+        !self.slos.is_empty() || !self.first.is_empty()
     }
 
     /// The questions whose answer the candidate has seen.
@@ -133,8 +197,10 @@ impl Progress {
     /// The slugs of the labs for the questions that have lost a point, each once.
     pub fn labs(&self) -> Vec<&str> {
         let mut slugs = Vec::new();
-        for slug in
-            self.answered().filter(|round| round.score().0 < 2).flat_map(|round| &round.labs)
+        for slug in self
+            .answered()
+            .filter(|round| round.score().0 < round.score().1 || round.repair == Repair::NoneKnown)
+            .flat_map(|round| &round.labs)
         {
             if !slugs.contains(&slug.as_str()) {
                 slugs.push(slug.as_str());

@@ -1,6 +1,8 @@
 //! The words and choices of a scenario. Nothing here sees an outcome, so nothing here can give one away.
 
-use crate::problem::{self, Reveal};
+use super::progress::Stake;
+use super::subject::Subject;
+use crate::problem::{self, OwnQuestion, Reveal};
 use design::{Design, Effect, Fault, Kind, Victim};
 use design_review::Weakness;
 use design_review::experiments::{Demand, Experiment};
@@ -8,7 +10,8 @@ use design_sim::engine::State;
 use design_sim::goals::{self, Goal};
 use design_sim::simulation::{Simulation, kind_label, machine_label};
 use kernel::Fingerprint;
-use number_words::{amount, percentage, seconds};
+use number_words::{amount, count, percentage, seconds};
+use std::rc::Rc;
 
 /// The keys of choices.
 pub const NONE: &str = "none";
@@ -16,12 +19,16 @@ pub const BRIEF: &str = "brief";
 pub const THROUGHOUT: &str = "throughout";
 pub const LASTING: &str = "lasting";
 pub const HARM: &str = "harm";
+pub const LIMIT: &str = "limit";
+pub const SLOW: &str = "slow";
+pub const COSTLY: &str = "costly";
 
 /// The choice that refers to the others, and so stands last.
 const ALL_MET: &str = "None: it meets all of these";
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Scenario {
+    Own(Rc<OwnQuestion>),
     /// The problem's SLOs under its own faults. After an overload that was left, those on speed are no question.
     Slos {
         asks_speed: bool,
@@ -49,12 +56,25 @@ pub struct Question {
     pub situation: String,
     pub ask: &'static str,
     pub choices: Vec<Choice>,
+    pub stake: Stake,
+    /// The design that runs, and how its size differs from the whole system's.
+    pub text: Rc<str>,
+    pub share: String,
 }
 
 impl Scenario {
+    pub fn own(&self) -> Option<&OwnQuestion> {
+        if let Scenario::Own(question) = self { Some(question) } else { None }
+    }
+
+    pub fn is_full_size(&self) -> bool {
+        self.own().is_some_and(OwnQuestion::is_load)
+    }
+
     pub fn key(&self) -> String {
         let experiment = match self {
             Scenario::Slos { .. } => return "slos".to_owned(),
+            Scenario::Own(question) => return format!("own {}", question.key),
             Scenario::Load => return "load".to_owned(),
             Scenario::Data => return "data".to_owned(),
             Scenario::Fault { experiment, .. } => experiment,
@@ -70,10 +90,10 @@ impl Scenario {
         }
     }
 
-    /// Whether a requirement that was not asked comes back here. Every deep dive has the question on SLOs.
+    /// Whether a requirement that was not asked comes back here.
     pub fn brings_up(&self, question: &problem::Question) -> bool {
         match self {
-            Scenario::Slos { .. } => true,
+            Scenario::Own(_) | Scenario::Slos { .. } => true,
             Scenario::Load => question.reveals.contains(&Reveal::Skew),
             _ => false,
         }
@@ -85,10 +105,11 @@ fn choice(key: &str, label: &str) -> Choice {
 }
 
 impl Question {
-    /// `design` has the problem's faults and SLOs.
-    pub(super) fn new(scenario: Scenario, design: &Design, load: f64) -> Question {
+    pub(super) fn new(scenario: Scenario, subject: &Subject, load: f64) -> Question {
+        let design = &subject.judged();
         let rate = amount(design.flows.iter().map(|flow| flow.rate).sum());
         let (title, mut situation, ask, choices) = match &scenario {
+            Scenario::Own(own) => (&own.title[..], own.situation.clone(), "What happens in your design?", own_choices(own)),
             Scenario::Slos { asks_speed } => {
                 let faults = design.run.faults.iter().map(|fault| {
                     let length = fault.lasts.map(|lasts| format!(" for {}", seconds(lasts)));
@@ -96,7 +117,7 @@ impl Question {
                 });
                 (
                     "Launch day",
-                    format!("On this board, clients send {rate} requests a second.{}", String::from_iter(faults)),
+                    format!("In this run, clients send {rate} requests a second.{}", String::from_iter(faults)),
                     "Which of these SLOs does your design miss?",
                     slo_choices(design, *asks_speed),
                 )
@@ -136,7 +157,29 @@ impl Question {
         let choices = kernel::order::sorted(choices, |choice| {
             ((choice.label == ALL_MET).into(), Fingerprint::of(&(&salt, &choice.key)))
         });
-        Question { scenario, load, title, situation, ask, choices }
+        let share = match subject.problem.scale.one_in {
+            _ if !subject.is_structure() || scenario.is_full_size() => String::new(),
+            1 => "This runs on machines that are sized for twice the load.".to_owned(),
+            one_in => format!(
+                "This runs on 1 in {} requests, with machines for twice that share.",
+                count(one_in)
+            ),
+        };
+        let text =
+            Design { places: subject.design.places.clone(), ..design.clone() }.write().into();
+        Question { scenario, load, title, situation, ask, choices, stake: Stake::Flat, text, share }
+    }
+}
+
+fn own_choices(question: &OwnQuestion) -> Vec<Choice> {
+    match question.is_load() {
+        true => vec![
+            choice(LIMIT, "It hits a limit that no size solves"),
+            choice(SLOW, "It can be sized, but is too slow or fails requests"),
+            choice(COSTLY, "It works, but costs over 1.5× a good design"),
+            choice(NONE, "It works, at about the cost of a good design"),
+        ],
+        false => question.outcomes.iter().map(|(key, words)| choice(key, words)).collect(),
     }
 }
 

@@ -3,18 +3,17 @@
 use super::agenda;
 use super::answer::{self, Answer};
 use super::check::{Check, Comparison, dollars};
-use super::progress::{Phase, Progress, QUESTIONS_MAX, Repair, Round, Slo};
+use super::grade::grade;
+use super::progress::{Mark, Phase, Progress, QUESTIONS_MAX, Repair, Round, Slo};
 use super::question::Question;
 use super::solution::{self, Solution};
 use super::subject::Subject;
 use crate::problem::Problem;
 use crate::task;
 use design::Design;
-use design_review::schedule::{Task, Trials};
-use design_review::{Observation, Trial};
-use design_sim::verdict::task::with_needs;
+use design_review::schedule::{Job, Task, join};
+use design_review::{Observation, Runner, Trial};
 use std::rc::Rc;
-use std::task::{Context, Poll, Waker};
 
 /// What a candidate does. A command that does not fit the phase changes nothing.
 #[derive(Clone, Debug)]
@@ -25,43 +24,18 @@ pub enum Command {
     WatchAgain,
     Edit(String),
     Check,
+    Hint,
     ShowFix,
     /// It also skips a repair.
     Next,
-}
-
-/// A result that takes trials.
-#[derive(Default)]
-enum Job<T> {
-    #[default]
-    Idle,
-    Running(Task<'static, T>),
-    Done(Rc<T>),
-}
-
-impl<T> Job<T> {
-    /// Begins the work if it is new, and goes on with it.
-    fn poll(&mut self, work: impl FnOnce() -> Task<'static, T>) -> Option<Rc<T>> {
-        if matches!(self, Job::Idle) {
-            *self = Job::Running(work());
-        }
-        if let Job::Running(task) = self
-            && let Poll::Ready(result) = task.as_mut().poll(&mut Context::from_waker(Waker::noop()))
-        {
-            *self = Job::Done(Rc::new(result));
-        }
-        if let Job::Done(result) = self { Some(result.clone()) } else { None }
-    }
-
-    fn result(&self) -> Option<&T> {
-        if let Job::Done(result) = self { Some(result) } else { None }
-    }
 }
 
 /// A question, or the final verdict.
 enum Turn {
     Ask(Rc<Question>),
     End(Vec<Slo>),
+    /// Of the first drawing, and of the final design.
+    Grades(Vec<Vec<Mark>>),
 }
 
 /// The work on one question.
@@ -94,6 +68,12 @@ async fn turn(subject: Rc<Subject>, stored: String) -> Turn {
     if let Some(question) = agenda::next(&subject, &stored).await {
         return Turn::Ask(Rc::new(question));
     }
+    if let Some(rubric) = &subject.problem.rubric {
+        let first = subject.with(&subject.first);
+        return Turn::Grades(
+            join(vec![Box::pin(grade(&first, rubric)), Box::pin(grade(&subject, rubric))]).await,
+        );
+    }
     let verdict = subject.verdict().await;
     let granted = subject.granted();
     let slos = verdict.slos.iter().map(|slo| match subject.allowance() {
@@ -111,16 +91,33 @@ async fn turn(subject: Rc<Subject>, stored: String) -> Turn {
     Turn::End(slos.chain(foul.map(|label| Slo { label, ..Slo::default() })).collect())
 }
 
+/// The grade of a structure, with all trials on this thread.
+pub fn grade_now(problem: &Rc<Problem>, design: &Design) -> Result<Vec<Mark>, String> {
+    let gap = || task::gaps(design, &problem.design).into_iter().next().map(|gap| gap.sentence);
+    task::foul(design, &problem.design).or_else(gap).map_or(Ok(()), Err)?;
+    let rubric = problem.rubric.clone().ok_or("Format 1 has no grade.")?;
+    let (subject, mut job, mut runner) =
+        (Subject::new(problem.clone(), design), Job::Idle, Runner::default());
+    loop {
+        let (own, rubric) = (subject.clone(), rubric.clone());
+        if let Some(marks) = job.poll(|| Box::pin(async move { grade(&own, &rubric).await })) {
+            return Ok(marks.to_vec());
+        }
+        let trial = subject.trials.start_next("").expect("a grade that waits has a trial");
+        subject.trials.record(&trial, runner.run(&trial));
+    }
+}
+
 impl Session {
-    /// Begins or resumes the deep dive on the design that was `drawn`. `reference` is a model solution.
+    /// Begins or resumes the deep dive on the design that was `drawn`. `first` is its first drawing, if it has one.
     pub fn new(
         problem: Rc<Problem>,
-        reference: &str,
+        first: &str,
         drawn: &str,
         mut progress: Progress,
     ) -> Result<Session, String> {
         let text = Rc::from(if progress.design.is_empty() { drawn } else { &progress.design });
-        let (design, rules) = (read(&text)?, task::rules(&problem.design));
+        let design = read(&text)?;
         if let Some(flow) = design.flows.iter().find(|flow| flow.to.is_none()) {
             return Err(format!(
                 "The flow “{}” leads nowhere. Connect it to a service first.",
@@ -133,15 +130,8 @@ impl Session {
             progress.rounds.push(Round::default());
         }
         let earlier = progress.rounds[..progress.rounds.len().saturating_sub(1)].into();
-        let rules = Rc::new(with_needs(&rules, &rules).unwrap_or(rules));
-        let subject = Rc::new(Subject {
-            trials: Trials::default(),
-            problem,
-            reference: reference.into(),
-            rules,
-            design,
-            earlier,
-        });
+        let first = Rc::new(read(if first.is_empty() { drawn } else { first })?);
+        let subject = Rc::new(Subject { first, earlier, ..Subject::new(problem, &design) });
         let mut session = Session { progress, text, subject, work: Work::default(), runs: 0 };
         session.poll();
         Ok(session)
@@ -230,10 +220,13 @@ impl Session {
             _ => false,
         };
         let is_weak = self.answer().map(|answer| answer.defect.is_some());
+        // A sheet has no run to watch.
+        let has_run = self.question().is_some_and(|question| !question.scenario.is_full_size());
         let (work, Some(round)) = (&mut self.work, self.progress.rounds.last_mut()) else { return };
         match (command, round.phase, is_weak) {
             (Command::Guess(key), Phase::Predict, _) if is_choice => {
-                (round.guess, round.phase) = (key, Phase::Watch)
+                (round.guess, round.phase) =
+                    (key, if has_run { Phase::Watch } else { Phase::Answer })
             }
             (Command::Reveal, Phase::Watch, Some(_)) => round.phase = Phase::Answer,
             (Command::BeginFix, Phase::Answer, Some(true)) => round.phase = Phase::Fix,
@@ -246,6 +239,7 @@ impl Session {
             (Command::Check, Phase::Fix, _) => {
                 (work.attempt, work.check) = (Some(Repair::Fixed), Job::Idle)
             }
+            (Command::Hint, Phase::Fix, _) => round.has_hint = true,
             (Command::ShowFix, Phase::Fix, _) => {
                 (work.attempt, work.check) = (Some(Repair::Shown), Job::Idle)
             }
@@ -279,6 +273,12 @@ impl Session {
         let question =
             match &*self.work.turn.poll(|| Box::pin(turn(subject.clone(), stored.clone())))? {
                 Turn::Ask(question) => question.clone(),
+                Turn::Grades(grades) => {
+                    self.progress.rounds.pop();
+                    (self.progress.first, self.progress.last) =
+                        (grades[0].clone(), grades[1].clone());
+                    return None;
+                }
                 Turn::End(slos) => {
                     self.progress.rounds.pop();
                     self.progress.slos.clone_from(slos);
@@ -290,6 +290,7 @@ impl Session {
             *round = Round {
                 scenario: question.scenario.key(),
                 title: question.title.clone(),
+                stake: question.stake,
                 ..Round::default()
             };
         }
@@ -318,7 +319,8 @@ impl Session {
         let search =
             || -> Task<'static, _> { Box::pin(async move { solution::find(own.check()).await }) };
         // The candidate's own check goes before the search, unless it needs the budget from that.
-        let is_own = self.work.attempt == Some(Repair::Fixed) && self.budget().is_some()
+        let is_own = self.work.attempt == Some(Repair::Fixed)
+            && (self.subject.is_structure() || self.budget().is_some())
             || self.round()?.repair == Repair::Fixed;
         if !is_own {
             let (solution, round) =
@@ -327,8 +329,13 @@ impl Session {
                 round.repair = Repair::NoneKnown;
             }
             if self.work.attempt.take_if(|attempt| *attempt == Repair::Shown).is_some() {
-                self.progress.draft = solution.design.as_ref()?.rewrite(&self.text);
-                self.accept(Repair::Shown, &case);
+                let fixed = solution.design.as_ref()?;
+                self.progress.draft =
+                    if solution.is_model { String::new() } else { fixed.rewrite(&self.text) };
+                self.accept(
+                    if solution.is_model { Repair::Explained } else { Repair::Shown },
+                    &case,
+                );
             }
         }
         let is_done = self.round()?.phase == Phase::Done;
@@ -336,8 +343,12 @@ impl Session {
             return None;
         }
         let (own, draft, budget) = (case.clone(), self.draft().to_owned(), self.budget());
+        let is_explained = self.round()?.repair == Repair::Explained;
         let result = self.work.check.poll(|| {
             Box::pin(async move {
+                if is_explained {
+                    return Ok(own.check().compare(&own.subject.problem.answer).await);
+                }
                 let design = read(&draft)?;
                 own.check().run(&design, budget).await.map_err(|rejection| rejection.words)?;
                 Ok(own.check().compare(&design).await)
@@ -346,8 +357,9 @@ impl Session {
         match (&*result, self.work.attempt.take()) {
             (Ok(_), Some(repair)) => self.accept(repair, &case),
             (Ok(_), None) => Some(()),
-            (Err(words), _) => {
+            (Err(words), attempt) => {
                 let round = self.progress.rounds.last_mut()?;
+                round.failed_checks = round.failed_checks.saturating_add(attempt.is_some().into());
                 (round.phase, round.repair, round.granted) = (Phase::Fix, Repair::Open, 0);
                 self.progress.rejection = Some(words.clone());
                 self.poll_repair(case)
@@ -360,7 +372,8 @@ impl Session {
         let added = task::price(&read(self.draft()).ok()?).saturating_sub(covered);
         let round = self.progress.rounds.last_mut()?;
         (round.phase, round.repair) = (Phase::Done, repair);
-        round.granted = if case.check().defect.is_required { 0 } else { added };
+        round.granted =
+            if case.check().defect.is_required || self.subject.is_structure() { 0 } else { added };
         Some(())
     }
 }

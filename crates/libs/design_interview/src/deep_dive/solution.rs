@@ -1,20 +1,23 @@
-//! A fix that has passed the candidate's own check, and the budget that follows from it.
+//! A fix that has passed the candidate's own check. In format 1, a budget follows from it.
 
 use super::check::Check;
-use super::sizing::{cost_with_spares, right_size};
-use super::trade_offs::{NO_SPARE, trade_offs};
-use crate::task;
-use design::Design;
-use design::differences::differences;
+use crate::loads;
+use crate::task::{self, structure};
+use design::edit::Spot;
+use design::values::setting_text;
+use design::{Design, Setting, Step};
 use design_review::repair::{self, Chain};
-use design_review::symptom::{Cause, Symptom};
 use design_review::{Change, wording};
-use number_words::list;
+use design_size::Cure;
+use std::mem;
 
 /// The most changed designs that are tried.
 const CHAINS_MAX: usize = 10;
+const BORROWED_MAX: usize = 3;
 /// The dollars a month that a budget has beyond a fix and a quarter of its price: two cores.
 const SLACK: u32 = 30;
+/// The review's patterns that only change a size. Sizing would undo them.
+const SIZES: [&str; 3] = ["horizontal scaling", "vertical scaling", "provisioned capacity"];
 
 pub struct Solution {
     /// The most dollars a month for the whole design. Without a known fix, only the problem can set one.
@@ -22,7 +25,7 @@ pub struct Solution {
     pub hint: String,
     /// The fixed design, if a fix is known.
     pub design: Option<Design>,
-    /// Whether that is the model solution, and no edit of the candidate’s design.
+    /// Whether that is the model answer. It is shown, and the candidate's design stays.
     pub is_model: bool,
     /// What it changes, in sentences.
     pub changes: Vec<String>,
@@ -34,18 +37,24 @@ pub fn given_budget(check: Check<'_>) -> Option<u32> {
 }
 
 pub async fn find(check: Check<'_>) -> Solution {
-    let budget = given_budget(check);
-    if let Some((design, changes)) = edits(check, budget).await {
-        let (before, after) = (task::price(&check.subject.design), task::price(&design));
-        let slack = after.saturating_sub(before) / 4 + SLACK;
-        let enough = (before.max(after) + slack).next_multiple_of(5);
+    let (subject, own, budget) =
+        (check.subject, check.question.scenario.own(), given_budget(check));
+    let edits = if check.question.scenario.is_full_size() {
+        cures(check).await
+    } else {
+        search(check, budget).await
+    };
+    if let Some((design, changes)) = edits {
+        let (before, after) = (task::price(&subject.design), task::price(&design));
+        let enough =
+            (before.max(after) + after.saturating_sub(before) / 4 + SLACK).next_multiple_of(5);
         let place = check
             .defect
             .symptom
             .as_ref()
             .map(|symptom| format!("Begin at {} and the calls to it. ", symptom.part));
         return Solution {
-            budget: budget.or(Some(enough).max(check.subject.allowance())),
+            budget: budget.or(subject.allowance().map(|allowance| allowance.max(enough))),
             hint: format!(
                 "{}Think of: {}.",
                 place.unwrap_or_default(),
@@ -59,78 +68,124 @@ pub async fn find(check: Check<'_>) -> Solution {
                 .collect(),
         };
     }
-    if check.defect.is_required
-        && let Ok(reference) = Design::read(&check.subject.reference)
-        && check.run(&reference, budget).await.is_ok()
-    {
-        return model_solution(check, task::bare(&reference));
+    if check.defect.is_required {
+        let problem = &subject.problem;
+        let (hint, why) = own.map_or((&problem.hint, &problem.why), |own| (&own.hint, &own.why));
+        let edits = borrowed(&subject.design, &problem.answer)
+            .into_iter()
+            .filter(|_| own.is_some_and(|own| !own.is_load()));
+        for (design, change) in edits.take(BORROWED_MAX) {
+            if check.run(&design, budget).await.is_ok() {
+                return Solution {
+                    budget,
+                    hint: hint.clone(),
+                    design: Some(design),
+                    is_model: false,
+                    changes: vec![change, why.clone()],
+                };
+            }
+        }
+        let design = Some(problem.answer.clone());
+        return Solution {
+            budget,
+            hint: hint.clone(),
+            design,
+            is_model: true,
+            changes: vec![why.clone()],
+        };
     }
     let hint = "The search has found no fix. You may find one, and skipping costs no point.";
     Solution { budget, hint: hint.to_owned(), design: None, is_model: false, changes: Vec::new() }
 }
 
-/// The two designs may share no name, so they are compared by their patterns.
-fn model_solution(check: Check<'_>, reference: Design) -> Solution {
-    let (subject, own) = (check.subject, trade_offs(&check.subject.design));
-    let patterns = trade_offs(&reference).into_iter().map(|said| said.pattern);
-    let is_new =
-        |pattern: &&str| *pattern != NO_SPARE && own.iter().all(|said| said.pattern != *pattern);
-    let added = Vec::from_iter(patterns.filter(is_new).map(str::to_owned));
-    // An earlier repair may have ended what the problem's hint is about.
-    let is_repaired = subject.earlier.iter().any(|round| round.repair.is_applied());
-    let hint = match is_repaired && !added.is_empty() {
-        true => format!("Think of: {}.", list(&added)),
-        false => subject.problem.hint.clone(),
+/// Designs in which one step or component has the options of its like in the model answer, each with that change in words.
+fn borrowed(design: &Design, model: &Design) -> Vec<(Design, String)> {
+    let (mut all, mut changed) = (Vec::new(), design.clone());
+    let job = |design: &Design, step: &Step| {
+        let callee = step.verb.parts().last().and_then(|name| design.part(name));
+        (
+            mem::discriminant(&step.verb),
+            step.verb.data().map(str::to_owned),
+            step.options.each,
+            callee.map(|part| part.kind),
+        )
     };
-    let changed = match added.is_empty() {
-        true => format!("What differs: {}.", differences(&reference, &subject.design)),
-        false => format!("New in this design: {}.", list(&added)),
-    };
-    let replaced =
-        "No small edit was found within the budget. So a model solution replaces your design.";
-    Solution {
-        budget: given_budget(check),
-        hint,
-        design: Some(reference),
-        is_model: true,
-        changes: vec![replaced.to_owned(), subject.problem.why.clone(), changed],
+    for spot in (0..design.endpoints.len()).flat_map(|endpoint| Spot::all(design, endpoint)) {
+        let own = spot.step(design);
+        let like = model.steps().find(|step| job(model, step) == job(design, own));
+        if let Some(like) = like.filter(|like| like.options != own.options) {
+            changed.endpoints[spot.endpoint].stages[spot.stage][spot.nth].options = like.options;
+            let words = format!("“{own}” becomes “{}”.", spot.step(&changed));
+            all.push((mem::replace(&mut changed, design.clone()), words));
+        }
     }
+    for (nth, own) in design.parts.iter().enumerate() {
+        let Some(like) = model.parts.iter().find(|part| part.kind == own.kind) else { continue };
+        for setting in [Setting::Jitter, Setting::Ordered, Setting::Attempts, Setting::Homes] {
+            if like.get(setting) != own.get(setting) {
+                changed.parts[nth].tune(setting, like.get(setting));
+                let words = format!(
+                    "{} gets “{} = {}”.",
+                    own.name,
+                    setting.name(),
+                    setting_text(setting, like.get(setting)).trim_matches('"')
+                );
+                all.push((mem::replace(&mut changed, design.clone()), words));
+            }
+        }
+    }
+    all
 }
 
-/// Edits of the candidate's design. The review's table only adds, so a fixed budget may need smaller services first.
-async fn edits(check: Check<'_>, budget: Option<u32>) -> Option<(Design, Vec<Change>)> {
-    let (subject, symptom) = (check.subject, check.defect.symptom.as_ref());
-    let is_overloaded = symptom.is_some_and(|symptom| symptom.cause == Cause::Overload);
-    let lacks_money = budget.is_some_and(|budget| cost_with_spares(subject.judged()) > budget);
-    if let Some(symptom) = symptom.filter(|_| is_overloaded || !lacks_money)
-        && let Some(chain) = search(check, &subject.design, symptom, budget).await
-    {
-        return Some((chain.design, chain.changes));
+/// Shards and replicas where limits call for them, if that is all that the whole load needs.
+async fn cures(check: Check<'_>) -> Option<(Design, Vec<Change>)> {
+    let (mut design, mut changes) = (check.subject.design.clone(), Vec::new());
+    while let Some(limit) = loads::sheet(&check.subject.problem, &design).limits.first() {
+        let part = design.parts.iter_mut().find(|part| part.name == limit.part)?;
+        let (setting, state, pattern, trade_off) = match limit.cure {
+            Cure::Shard => (
+                Setting::Shards,
+                "sharded",
+                "sharding",
+                "A query without the shard key must ask all shards.",
+            ),
+            Cure::Replicate => {
+                (Setting::Replicas, "replicated", "replicas", "Each replica repeats all writes.")
+            }
+            _ => return None,
+        };
+        structure::switch_on(part, setting);
+        let edit = format!("{} is {state}", part.name);
+        changes.push(Change {
+            edit,
+            settings: Vec::new(),
+            pattern,
+            lab: "database-scaling",
+            trade_off,
+        });
     }
-    if budget.is_none() || is_overloaded {
-        return None;
-    }
-    let (sized, change) = right_size(&subject.design, &subject.baseline(1.0).await)?;
-    let Err(rejection) = check.run(&sized, budget).await else {
-        return Some((sized, vec![change]));
-    };
-    let mut chain = search(check, &sized, rejection.symptom.as_deref()?, budget).await?;
-    chain.changes.insert(0, change);
-    Some((chain.design, chain.changes))
+    check.run(&design, None).await.ok().map(|()| (design, changes))
 }
 
 /// A chain of edits from the review's table.
-async fn search(
-    check: Check<'_>,
-    design: &Design,
-    symptom: &Symptom,
-    budget: Option<u32>,
-) -> Option<Chain> {
-    let baseline = &check.subject.baseline(check.defect.load).await;
-    let problem =
-        repair::Problem { trials: &check.subject.trials, design, baseline, symptom, known: &[] };
-    let test: &repair::Test<'_, Chain> = &|chain| {
+async fn search(check: Check<'_>, budget: Option<u32>) -> Option<(Design, Vec<Change>)> {
+    let (subject, symptom) = (check.subject, check.defect.symptom.as_ref()?);
+    let baseline = &subject.baseline(check.defect.load).await;
+    let problem = repair::Problem {
+        trials: &subject.trials,
+        design: &subject.design,
+        baseline,
+        symptom,
+        known: &[],
+    };
+    let test: &repair::Test<'_, Chain> = &|mut chain| {
         Box::pin(async move {
+            if subject.is_structure() {
+                if chain.changes.iter().any(|change| SIZES.contains(&change.pattern)) {
+                    return Err(chain.reject(repair::Check::OwnLoad, None));
+                }
+                chain.design = structure::of(&chain.design, &subject.problem.design);
+            }
             match check.run(&chain.design, budget).await {
                 Ok(()) => Ok(chain),
                 Err(rejection) => {
@@ -139,5 +194,5 @@ async fn search(
             }
         })
     };
-    problem.search(CHAINS_MAX, test).await.ok()
+    problem.search(CHAINS_MAX, test).await.ok().map(|chain| (chain.design, chain.changes))
 }

@@ -1,8 +1,8 @@
 //! The design that a question is about, and the experiments that questions and checks share.
 
 use super::progress::Round;
-use crate::problem::Problem;
-use crate::task;
+use crate::problem::{OwnQuestion, Problem};
+use crate::{loads, task};
 use design::{Design, Effect, Kind, Places};
 use design_review::baseline::{Baseline, SEED};
 use design_review::experiments::{self, Demand, Experiment};
@@ -13,6 +13,7 @@ use design_review::trial::{Judgement, Method};
 use design_review::{capacity, wiring};
 use design_sim::goals::{self, Goal};
 use design_sim::simulation::kind_label;
+use design_sim::verdict::task::with_needs;
 use number_words::count;
 use std::rc::Rc;
 
@@ -23,23 +24,55 @@ pub const DATA_SLOS: [&str; 4] = ["lost", "duplicates", "partial", "lost-updates
 pub struct Subject {
     pub trials: Trials,
     pub problem: Rc<Problem>,
-    /// The file of a model solution. It may be empty.
-    pub reference: Rc<str>,
+
     /// The task, with the needs of its flows.
     pub rules: Rc<Design>,
     /// It has no faults and no SLOs.
     pub design: Design,
+    /// The first drawing.
+    pub first: Rc<Design>,
     pub earlier: Rc<[Round]>,
 }
 
 impl Subject {
+    pub fn new(problem: Rc<Problem>, design: &Design) -> Subject {
+        let (rules, design) = (task::rules(&problem.design), task::bare(design));
+        // A model answer's own order of steps binds nobody.
+        let observed = problem.rubric.is_none().then(|| with_needs(&rules, &rules)).flatten();
+        let (rules, first) = (Rc::new(observed.unwrap_or(rules)), Rc::new(design.clone()));
+        Subject { trials: Trials::default(), problem, rules, design, first, earlier: Rc::default() }
+    }
+
     pub fn with(&self, design: &Design) -> Subject {
         Subject { design: task::bare(design), ..self.clone() }
     }
 
+    /// The same design under the faults of a question.
+    pub fn under(&self, question: Option<&OwnQuestion>) -> Subject {
+        let mut subject = self.clone();
+        if let Some(faults) = question.and_then(|question| question.faults.as_ref()) {
+            Rc::make_mut(&mut subject.rules).run.faults.clone_from(faults);
+        }
+        subject
+    }
+
+    /// Whether the candidate has drawn a structure for the whole load.
+    pub fn is_structure(&self) -> bool {
+        self.problem.rubric.is_some()
+    }
+
+    /// The dollars a month, unless the design is at a limit.
+    pub fn price(&self) -> Option<u32> {
+        match self.is_structure() {
+            true => loads::sheet(&self.problem, &self.design).price(),
+            false => Some(task::price(&self.design)),
+        }
+    }
+
     /// The design under the problem's faults and SLOs. It has no places or notes, so moving a box repeats no trial.
     pub fn judged(&self) -> Design {
-        let mut design = task::judged(&self.design, &self.problem.design);
+        let mut design = loads::share(&self.problem, &self.design);
+        design.run.faults.clone_from(&self.rules.run.faults);
         design.adopt_needs(&self.rules);
         Design { places: Places::default(), notes: Vec::new(), ..design }
     }
@@ -55,7 +88,9 @@ impl Subject {
     }
 
     pub fn verdict(&self) -> Task<'_, Judgement> {
-        let (mut design, mut rules) = (self.judged(), Design::clone(&self.rules));
+        let mut design = self.judged();
+        // A structure has passed the task's rules before it was sized.
+        let mut rules = Design::clone(if self.is_structure() { &design } else { &self.rules });
         let uncounted = task::balancer_price(&design);
         task::raise_budget(&mut design, uncounted);
         task::raise_budget(&mut rules, uncounted);
@@ -104,6 +139,39 @@ impl Subject {
         skipped.flat_map(|round| &round.causes).any(|left| left == cause)
     }
 
+    /// Whether the problem has an SLO against this harm to data. Format 1 counts all harm.
+    fn forbids(&self, symptom: &Symptom) -> bool {
+        let goals = self.rules.run.goals;
+        let slos = [goals.lost, goals.duplicates, goals.partial, goals.lost_updates];
+        !self.is_structure() || slos.get(symptom.kind as usize).is_some_and(Option::is_some)
+    }
+
+    /// The share of the load at which faults run: all of it, or half of what an overloaded design carries.
+    pub async fn bearable_load(&self) -> f64 {
+        let overload = self.overload(&self.baseline(1.0).await).await;
+        let overload = overload.filter(|overload| overload.bottleneck.is_some());
+        overload
+            .map_or(1.0, |overload| capacity::two_digits(0.5 / overload.shortfall.unwrap_or(2.0)))
+    }
+
+    /// The death of one machine of each component in use, the databases first.
+    pub async fn deaths(&self, baseline: &Baseline) -> Vec<(Experiment, Outcome)> {
+        let used = baseline
+            .design
+            .parts
+            .iter()
+            .filter(|part| !duties(&baseline.design, &part.name).is_empty());
+        let parts = kernel::order::sorted(used.collect(), |part| {
+            ((part.kind != Kind::Store).into(), (part.kind == Kind::LoadBalancer).into())
+        });
+        let all = Vec::from_iter(parts.iter().filter_map(|part| death(baseline, &part.name)));
+        let tasks = all
+            .iter()
+            .map(|death| self.fault(baseline, death.clone(), self.watches_data(baseline)));
+        let outcomes = join(tasks.collect()).await;
+        all.into_iter().zip(outcomes).collect()
+    }
+
     /// Whether harm to data in a fault would be news.
     pub fn watches_data(&self, baseline: &Baseline) -> bool {
         self.design.steps().any(wiring::is_write)
@@ -119,7 +187,9 @@ impl Subject {
     ) -> Task<'a, Outcome> {
         Box::pin(async move {
             let mut outcome = survey::run(&self.trials, baseline, experiment).await;
-            outcome.symptoms.retain(|symptom| watches_data || !symptom.kind.harms_data());
+            outcome.symptoms.retain(|symptom| {
+                !symptom.kind.harms_data() || watches_data && self.forbids(symptom)
+            });
             // No choice of a question is about dead letters, or about the jobs of another flow.
             outcome
                 .symptoms

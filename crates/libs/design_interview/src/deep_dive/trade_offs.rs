@@ -6,7 +6,7 @@ use design_review::fixes::TABLE;
 use design_review::wiring;
 use number_words::{counted, duration};
 
-pub const NO_SPARE: &str = "single point of failure";
+const NO_SPARE: &str = "single point of failure";
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct TradeOff {
@@ -146,7 +146,7 @@ fn of_redundancy(design: &Design, part: &Part) -> Option<TradeOff> {
 fn of_scale(part: &Part) -> [Option<TradeOff>; 8] {
     let (name, has) = (&part.name, |setting, least| part.get(setting) >= least);
     [
-        has(Setting::Shards, 2).then(|| say("sharding",
+        (part.kind == Kind::Store && has(Setting::Shards, 2)).then(|| say("sharding",
             format!("I split {name} into {} shards", part.get(Setting::Shards)), "A hot key still hits one shard, and resharding moves data.")),
         has(Setting::Homes, 1).then(|| say("home regions",
             format!("I keep each user’s primary of {name} in that user’s region"), "Writes from another region are slow.")),

@@ -1,10 +1,18 @@
-//! A design problem: a naive design, and what an interviewer knows about it. `docs/interview.md` describes its file.
+//! A design problem: a task, and what an interviewer knows about it. `docs/interview.md` describes its file.
 
+mod format_1;
 mod read;
 mod reveals;
+mod rubric;
+#[cfg(test)]
+pub(crate) mod shipped;
+mod table;
 #[cfg(test)]
 mod tests;
 
+pub use rubric::{FollowUp, OwnQuestion, Rubric};
+
+use crate::task;
 use design::Design;
 use design_sim::goals::Goal;
 
@@ -12,19 +20,24 @@ pub const SECONDS_A_DAY: f64 = 86_400.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Problem {
-    /// The `brief` of its design: “short-links”.
+    /// The name of its file: “short-links”.
     pub key: String,
     /// “Link shortener”.
     pub name: String,
     /// The vague sentence with which the interview begins.
     pub prompt: String,
-    /// The naive design, which is the task. Its `title` and `about` give requirements away.
+    /// The task: its data, flows, faults and SLOs, and the speed of each kind of component.
     pub design: Design,
+    /// The naive design, for a candidate who is stuck.
+    pub first: Design,
+    /// The model answer, a hint at it, and why it works.
+    pub answer: Design,
     pub hint: String,
-    /// Why its solutions work.
     pub why: String,
-    /// The labs that explain it: each slug, and what it explains.
-    pub labs: Vec<(String, String)>,
+    /// The slugs of the labs that explain it.
+    pub labs: Vec<String>,
+    /// An attempt of format 1 has none. Its design is for a share of the load, within a budget.
+    pub rubric: Option<Rubric>,
     pub questions: Vec<Question>,
     pub scale: Scale,
     pub entities: Vec<Entity>,
@@ -74,7 +87,7 @@ pub struct Scale {
     pub peak: f64,
     /// The days for which data is kept.
     pub days: f64,
-    /// The board simulates one in so many requests of the peak.
+    /// Faults run on one in so many requests of the peak.
     pub one_in: u32,
     /// The characters of a random code, where each stored record needs one.
     pub code_length: Option<u8>,
@@ -102,7 +115,7 @@ pub struct Call {
     /// “GET /{code}”.
     pub signature: String,
     pub does: String,
-    /// The data sets that a good design may also read or write, beyond those that the flow promises.
+    /// For the quiz of format 1: what a good design may also read or write, beyond what the flow promises.
     pub may_use: Vec<String>,
     /// A flow with at most 5 % of all requests may be left out of the estimate.
     pub load: Option<Load>,
@@ -119,6 +132,13 @@ pub struct Load {
     pub stores: f64,
     /// The bytes that one request moves into and out of the system.
     pub transfers: f64,
+}
+
+impl Problem {
+    /// The task that each edit on the board must keep.
+    pub fn board_rules(&self) -> Design {
+        Design { is_structure: self.rubric.is_some(), ..task::bare(&task::rules(&self.design)) }
+    }
 }
 
 impl Scale {

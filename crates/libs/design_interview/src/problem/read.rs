@@ -1,109 +1,67 @@
 //! The reader of a problem's file.
 
-use super::{Call, Entity, Load, Problem, Question, Reveal, Scale, reveals};
+use super::table::{Table, position, wrong};
+use super::{Call, Entity, Load, Problem, Question, Reveal, Rubric, Scale, reveals};
+use crate::task;
 use design::syntax::{self, Entry};
-use design::values::{read_count, read_number, read_size};
-use design::{Design, Flow, Mistake, choose};
+use design::values::{read_count, read_size};
+use design::{Design, Flow, Mistake};
 use number_words::amount;
 
-/// The naive design ends before this line.
-const CHALLENGE: &str = "\n[challenge]\n";
 /// The share by which a flow's rate may differ from the estimate.
 const TOLERANCE: f64 = 0.05;
 
+/// The design that stands before a table.
+pub(super) fn design_before(table: &str, text: &str) -> Result<Design, Mistake> {
+    let missing = || Mistake::new(format!("A problem needs the table “{table}” after its design."));
+    Design::read(text.split_once(&format!("\n[{table}]\n")).ok_or_else(missing)?.0)
+}
+
 impl Problem {
     /// The problem of a file.
-    pub fn read(text: &str) -> Result<Problem, Mistake> {
-        let whole = |message: &str| Mistake::new(message.to_owned());
-        let value = syntax::parse(text)?;
-        let (naive, _) = text
-            .split_once(CHALLENGE)
-            .ok_or_else(|| whole("A problem needs the table “challenge” after its design."))?;
-        let design = Design::read(naive)?;
-        let key = design.brief.clone().ok_or_else(|| whole("A problem needs “brief”, its key."))?;
-        let mut root = Entry::root(text, &value);
-        root.key = &key;
-        let root = Table::open(root)?;
-        // The chapter's build script reads the solution, and the other keys of the challenge.
-        let challenge = Table::open(root.get("challenge")?)?;
-        let interview = Table::of(root.get("interview")?, &["name", "prompt", "solution"])?;
-        let scale = scale(root.get("scale")?)?;
-        let labs = root.get("labs")?.entries()?;
-        let lab = |lab: Entry<'_>| Ok((lab.key.to_owned(), lab.text()?.to_owned()));
+    pub fn read(key: &str, text: &str) -> Result<Problem, Mistake> {
+        let (value, design) = (syntax::parse(text)?, design_before("interview", text)?);
+        let root = Table::root(key, text, &value)?;
+        let interview = Table::of(root.get("interview")?, &["name", "prompt", "also", "first"])?;
+        let rubric = Rubric::read(&root, &design)?;
+        Ok(Problem {
+            first: task::structure::read(&interview.text("first")?, &design)?,
+            hint: "Find the fault that causes the miss, and the step that does not expect it."
+                .to_owned(),
+            why: "The model answer meets all SLOs under the same faults.".to_owned(),
+            labs: rubric.questions.iter().map(|question| question.lab.clone()).collect(),
+            rubric: Some(rubric),
+            ..Problem::first_steps(&root, design, true)?
+        })
+    }
+
+    /// What steps 1 to 3 need. `is_whole` says whether the design has the whole load.
+    pub(super) fn first_steps(
+        root: &Table<'_>,
+        design: Design,
+        is_whole: bool,
+    ) -> Result<Problem, Mistake> {
+        let (interview, scale) = (Table::open(root.get("interview")?)?, scale(root.get("scale")?)?);
+        let drawn = Scale { one_in: if is_whole { 1 } else { scale.one_in }, ..scale.clone() };
         let mut problem = Problem {
-            key: key.clone(),
+            key: root.entry.key.to_owned(),
             name: interview.text("name")?,
             prompt: interview.text("prompt")?,
-            hint: challenge.text("hint")?,
-            why: challenge.text("why")?,
-            labs: labs.into_iter().map(lab).collect::<Result<_, Mistake>>()?,
+            hint: String::new(),
+            why: String::new(),
+            labs: Vec::new(),
+            rubric: None,
             questions: Vec::new(),
             entities: entities(root.get("entities")?, &design)?,
-            calls: calls(root.get("api")?, &design, &scale)?,
+            calls: calls(root.get("api")?, &design, &drawn)?,
             scale,
+            first: task::first_design(&design),
+            answer: task::bare(&design),
             design,
         };
         problem.questions = questions(root.get("questions")?, &problem)?;
         Ok(problem)
     }
-}
-
-struct Table<'a> {
-    entry: Entry<'a>,
-    fields: Vec<Entry<'a>>,
-}
-
-impl<'a> Table<'a> {
-    /// A table with any keys.
-    fn open(entry: Entry<'a>) -> Result<Table<'a>, Mistake> {
-        Ok(Table { entry, fields: entry.entries()? })
-    }
-
-    fn of(entry: Entry<'a>, known: &[&'static str]) -> Result<Table<'a>, Mistake> {
-        Ok(Table { entry, fields: entry.fields("key", known)? })
-    }
-
-    fn find(&self, key: &str) -> Option<Entry<'a>> {
-        self.fields.iter().copied().find(|field| field.key == key)
-    }
-
-    fn get(&self, key: &str) -> Result<Entry<'a>, Mistake> {
-        self.find(key).ok_or_else(|| wrong(self.entry, &format!("needs “{key}”")))
-    }
-
-    fn text(&self, key: &str) -> Result<String, Mistake> {
-        Ok(self.get(key)?.text()?.to_owned())
-    }
-
-    fn positive(&self, key: &str) -> Result<f64, Mistake> {
-        let entry = self.get(key)?;
-        let number = read_number(entry.text()?).ok().filter(|number| *number > 0.0);
-        number.ok_or_else(|| wrong(entry, "must be a number above 0"))
-    }
-
-    /// The positions of a list's items among known words. A missing list is empty.
-    fn choices(&self, key: &str, what: &str, known: &[&str]) -> Result<Vec<usize>, Mistake> {
-        let items = self.find(key).map_or(Vec::new(), Entry::items);
-        items.into_iter().map(|item| position(item, what, item.text()?, known)).collect()
-    }
-
-    fn flag(&self, key: &str) -> Result<bool, Mistake> {
-        Ok(self.choices(key, "value", &["false", "true"])? == [1])
-    }
-
-    fn data_sets(&self, key: &str, design: &Design) -> Result<Vec<String>, Mistake> {
-        let names: Vec<&str> = design.data.iter().map(|data| data.name.as_str()).collect();
-        Ok(self.choices(key, "data set", &names)?.iter().map(|at| names[*at].to_owned()).collect())
-    }
-}
-
-fn wrong(entry: Entry<'_>, cause: &str) -> Mistake {
-    entry.mistake(format!("“{}” {cause}.", entry.key))
-}
-
-fn position(entry: Entry<'_>, what: &str, word: &str, known: &[&str]) -> Result<usize, Mistake> {
-    let exact = known.iter().position(|name| *name == word);
-    exact.map_or_else(|| choose(what, word, known).map_err(|why| entry.mistake(why)), Ok)
 }
 
 fn count(entry: Entry<'_>, most: u32) -> Result<u32, Mistake> {

@@ -68,7 +68,7 @@ fn slo(design: &Design, goal: Goal, bound: f64) -> Requirement {
 }
 
 /// Each possible SLO, with its bound if the design sets one. A run lists fewer: without jobs, it has no consumer lag.
-fn bounds(design: &Design) -> Vec<(Goal, Option<f64>)> {
+pub(super) fn bounds(design: &Design) -> Vec<(Goal, Option<f64>)> {
     let set = design.run.goals;
     let millis = |time: Span| time.as_micros() as f64 / 1e3;
     let counts = [

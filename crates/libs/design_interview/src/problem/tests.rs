@@ -1,17 +1,14 @@
 //! The shipped problems, and the mistakes of a file.
 
 use super::*;
-use std::fs;
 
-const SHORT_LINKS: &str = include_str!("../../../../chapters/whiteboard/problems/short-links.toml");
+const SHORT_LINKS: &str =
+    include_str!("../../../../chapters/whiteboard/interviews/short-links.toml");
 
 #[test]
 fn each_shipped_problem_has_choices_to_make_and_short_sentences() {
-    for file in fs::read_dir("../../chapters/whiteboard/problems").unwrap() {
-        let path = file.unwrap().path();
-        let Problem { key, questions, entities, calls, .. } =
-            Problem::read(&fs::read_to_string(&path).unwrap())
-                .unwrap_or_else(|why| panic!("{}: {why}", path.display()));
+    for problem in shipped::all() {
+        let Problem { key, questions, entities, calls, .. } = &*problem;
         let idle = questions.iter().filter(|question| question.reveals.is_empty()).count();
         assert!((7..=9).contains(&questions.len()) && (2..=3).contains(&idle), "{key}");
         assert!(questions.iter().filter(|question| question.is_optional).count() < idle, "{key}");
@@ -30,7 +27,7 @@ fn each_shipped_problem_has_choices_to_make_and_short_sentences() {
 
 #[test]
 fn an_answer_becomes_notes_with_the_labels_of_the_board() {
-    let problem = Problem::read(SHORT_LINKS).unwrap();
+    let problem = Problem::read("short-links", SHORT_LINKS).unwrap();
     let failures = problem.questions.last().unwrap();
     assert_eq!(failures.reveals, [Reveal::Faults, Reveal::Slo(Goal::Answered)]);
     assert_eq!(
@@ -38,14 +35,14 @@ fn an_answer_becomes_notes_with_the_labels_of_the_board() {
         ["One instance of each service dies for 5 s", "Availability ≥ 99 %"]
     );
     let clicks = problem.calls[0].load.as_ref().unwrap();
-    assert_eq!(problem.scale.peak_rate(clicks).round(), 2_083.0);
+    assert_eq!(problem.scale.peak_rate(clicks).round(), 20_833.0);
     assert_eq!(problem.scale.retention(), "5 years");
 }
 
 #[test]
 fn a_mistake_names_its_key_and_its_cause() {
     for (from, to, message) in [
-        ("[challenge]", "[task]", "needs the table “challenge”"),
+        ("[interview]", "[task]", "needs the table “interview”"),
         ("[scale]", "[size]", "“short-links” needs “scale”"),
         ("prompt =", "promt =", "Did you mean “prompt”?"),
         ("peak = 3", "peak = 0", "“peak” must be a number above 0"),
@@ -54,23 +51,39 @@ fn a_mistake_names_its_key_and_its_cause() {
             "code-length = 70",
             "“code-length” must be a whole number from 1 to 10",
         ),
-        ("one-in = 1", "one-in = 10", "208.3 requests a second, but “open” has 2,000"),
+        ("20_833", "2000", "20,833 requests a second, but “open” has 2,000"),
         ("load = { noun = \"clicks\"", "# ", "“open” needs “load”"),
         ("[api.open]", "[api.opne]", "There is no flow “opne”"),
         ("data = \"clicks\"", "", "exactly one entity with the data “clicks”"),
         ("p99 = \"250ms\"", "p99 = \"50ms\"", "“answer” must state “50 ms”, for “p99 open”"),
-        ("cost = 480", "cost = 48", "must state “$48”"),
-        ("users = 10_000_000", "users = 9_900_000", "must state “9.9 million”"),
+        ("outcomes.lost", "outcomes.stale", "There is no SLO “stale”"),
+        ("hot = \"A link", "# ", "needs a text for each component"),
+        ("users = 100_000_000", "users = 99_000_000", "must state “99 million”"),
         ("[\"p99 open\"]", "[\"p99 create\"]", "There is no requirement “p99 create”"),
-        ("[\"cost\"]", "[]", "exactly one question that reveals “cost”"),
-        ("[\"cost\"]", "[\"cost\", \"lost\"]", "exactly one question that reveals “lost”"),
-        ("[questions.budget]", "[questions.budget]\noptional = true", "cannot be optional"),
+        ("[\"skew\"]", "[]", "exactly one question that reveals “skew”"),
+        ("[\"skew\"]", "[\"skew\", \"lost\"]", "exactly one question that reveals “lost”"),
+        ("[questions.skew]", "[questions.skew]\noptional = true", "cannot be optional"),
         ("note = \"One link", "# ", "“skew” needs “note”"),
     ] {
-        let mistake = Problem::read(&SHORT_LINKS.replace(from, to)).unwrap_err();
+        let mistake = Problem::read("short-links", &SHORT_LINKS.replace(from, to)).unwrap_err();
         assert!(mistake.message.contains(message), "{to}: {mistake}");
     }
     let text = SHORT_LINKS.replace("peak = 3", "peak = 0");
-    let line = Problem::read(&text).unwrap_err().line.unwrap();
+    let line = Problem::read("short-links", &text).unwrap_err().line.unwrap();
     assert_eq!(text.lines().nth(line as usize - 1), Some("peak = 0"));
+}
+
+/// An edit of an interview must leave this alone: put the old table into `interviews/format-1`.
+#[test]
+fn all_that_format_1_scores_by_stays_as_released() {
+    let all = shipped::keys("interviews/format-1").into_iter().map(|key| {
+        let Problem { questions, scale, entities, calls, .. } = shipped::format_1(&key);
+        let questions =
+            Vec::from_iter(questions.iter().map(|it| (&it.key, it.reveals.len(), it.is_optional)));
+        let entities =
+            Vec::from_iter(entities.iter().map(|it| (&it.key, &it.data, it.is_optional)));
+        let calls = Vec::from_iter(calls.iter().map(|it| (&it.may_use, &it.load)));
+        format!("{questions:?} {scale:?} {entities:?} {calls:?}")
+    });
+    assert_eq!(kernel::Fingerprint::of(&String::from_iter(all)), 17_437_825_385_224_618_151);
 }

@@ -128,7 +128,10 @@ impl LightRun<'_> {
     /// Whether such a call has succeeded for a request of a flow.
     fn did(&self, flow: FlowId, is_meant: &dyn Fn(&Op) -> bool) -> bool {
         let mut calls = self.traces_of(flow).flat_map(|trace| &trace.bars);
-        calls.any(|call| !call.outcome.is_failure() && is_meant(self.plan.op(call.op)))
+        calls.any(|call| {
+            let mut transaction = self.plan.op(call.op).joined.iter().chain([&call.op]);
+            !call.outcome.is_failure() && transaction.any(|op| is_meant(self.plan.op(*op)))
+        })
     }
 
     fn name(&self, data: u8) -> String {

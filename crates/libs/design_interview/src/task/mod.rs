@@ -1,8 +1,9 @@
-//! A design problem as a task that begins with the clients alone. `given` is always the problem's first design.
+//! A design problem as a task that begins with the clients alone. `given` is always the problem's design.
 //!
 //! The candidate's design is *bare*: it has no SLOs and no faults, so no view of it shows what was not asked.
 
 mod gaps;
+pub mod structure;
 #[cfg(test)]
 mod tests;
 

@@ -36,8 +36,12 @@ pub fn since(model: &Simulation, state: &State, before: &Tally) -> Vec<Usage> {
         let stores = (0..).zip(&model.plan.sites).filter(|(_, site)| site.kind == Kind::Store);
         let pooled =
             stores.map(|(store, _)| stretch.connections(store, Some(id))).fold(0.0, f64::max);
-        let threads =
-            stretch.mean(&|op| op.part == id && op.action.stages().is_some(), |calls| calls.held);
+        let is_endpoint = |op: &Op| op.part == id && op.action.stages().is_some();
+        // A call from another region holds no thread while it travels.
+        let travelling = stretch.mean(&is_endpoint, |calls| calls.far)
+            * 1e3
+            * model.design.run.distance.as_micros() as f64;
+        let threads = stretch.mean(&is_endpoint, |calls| calls.held) - travelling;
         let cores = stretch.per_machine(id, machines, |tally| &tally.busy);
         // Threads that only compute are short of cores, if each core has one. So they rank just behind the CPU.
         let is_cpu_bound =

@@ -134,15 +134,7 @@ impl Builder<'_> {
     pub(super) fn run(&self, address: &Address) -> Action {
         let endpoints = &self.design.endpoints;
         let nth = endpoints.iter().position(|it| it.address == *address).expect("it is valid");
-        let merges = |step: &Step| match &step.verb {
-            _ if step.options.is_compensated || step.options.is_atomic => false,
-            Verb::Work { .. } | Verb::Add { .. } | Verb::Drop { .. } => true,
-            Verb::Write { data, is_new, .. } => {
-                !is_new && !self.plan.table(self.data(data)).is_unique
-            }
-            _ => false,
-        };
-        let can_merge = endpoints[nth].stages.iter().flatten().all(merges);
+        let can_merge = self.design.can_merge(&endpoints[nth]);
         Action::Run { endpoint: nth as u16, can_merge }
     }
 

@@ -144,6 +144,11 @@ impl Component for Page {
             Msg::EditorShows(status) => self.editor = status,
             Msg::Editor(msg) => self.tell_editor(msg),
             Msg::Title(title) => self.edit(&|edit| title.trim().clone_into(&mut edit.design.title)),
+            Msg::ApplySizes(sized) => {
+                self.dialog = None;
+                self.edit(&|edit| edit.design.parts.clone_from(&sized.parts));
+                whiteboard_editor::focus::give(&["own-size".to_owned()]);
+            }
             Msg::KeepFaults => {
                 let faults = self.run.live.hand_faults();
                 self.edit(&|edit| add_faults(&mut edit.design, &faults));

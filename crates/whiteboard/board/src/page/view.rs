@@ -34,7 +34,7 @@ impl Page {
             .child(self.work())
             .child(tag!(div).child(review.key(self.opened.0)))
             .child(tag!(div, class: "own-notice", role: "status").maybe(self.notice()))
-            .child(tag!(div).maybe(self.dialog.map(|dialog| html!(<Modal {dialog} {send} />))))
+            .child(tag!(div).maybe(self.dialog.map(|dialog| html!(<Modal {dialog} design={&run.design} {send} />))))
             .child(tag!(div).maybe(import));
         tag!(div, class: "own-page").child(header).child(main)
     }

@@ -134,9 +134,10 @@ fn depends_on(design: &Design, later: &Step, earlier: &Step) -> bool {
     let mut needs = design.flows.iter().flat_map(|flow| &flow.needs);
     match (&earlier.verb, &later.verb) {
         _ if matches!(later.options.each, Some(Each::Link | Each::Follower)) => true,
-        (Verb::Read { data: read, .. }, Verb::Write { data: write, .. }) => {
-            needs.any(|need| *need == Need::Read { read: read.clone(), write: write.clone() })
-        }
+        (
+            Verb::Read { data: read, .. },
+            Verb::Write { data: write, .. } | Verb::Push { data: write, .. },
+        ) => needs.any(|need| *need == Need::Read { read: read.clone(), write: write.clone() }),
         // A job or a called endpoint may need what is read.
         (Verb::Read { .. }, verb) => design.targets(verb).next().is_some(),
         (Verb::Write { data, .. }, Verb::Write { .. } | Verb::Drop { .. } | Verb::Push { .. }) => {

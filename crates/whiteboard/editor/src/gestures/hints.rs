@@ -66,7 +66,12 @@ pub fn hint(board: &Board, gap: &Gap) -> String {
     };
     let other = match gap.lack {
         Lack::Promise(Promise::Receive, _) => " Or let the client poll, with “+ step”.",
-        Lack::Limit => " Or let each instance count alone, with “+ step”.",
+        // Where to count is the problem's central question.
+        Lack::Limit => {
+            return format!(
+                "Count in each instance with “+ step”, or drag “Database” or “Cache” onto {place}."
+            );
+        }
         _ => "",
     };
     words + other

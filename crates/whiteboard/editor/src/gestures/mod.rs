@@ -24,6 +24,7 @@ use super::board::Board;
 use design::edit::promises::Promise;
 use design::edit::{Edit, Place};
 use design::{Design, Kind, Part, Product, Setting};
+use design_interview::task::structure;
 use std::rc::Rc;
 
 /// What is in the hand.
@@ -222,9 +223,13 @@ impl Choices {
     /// A part on one of its own kind.
     fn grow(&mut self, index: usize, wanted: usize) {
         let kind = self.board.design.parts[index].kind;
+        let is_structure = self.board.is_structure();
         let raise = move |edit: &mut Edit, setting| {
             let part = &mut edit.design.parts[index];
-            part.tune(setting, part.get(setting) + 1);
+            match is_structure {
+                true => structure::switch_on(part, setting),
+                false => part.tune(setting, part.get(setting) + 1),
+            }
             part.is_guess = false;
         };
         if self.board.design.parts[index].is_managed() {
@@ -236,7 +241,9 @@ impl Choices {
                 [] move |edit| raise(edit, Setting::Replicas));
             offer!(self, "Add a shard: it takes some of the keys",
                 [] move |edit| raise(edit, Setting::Shards));
-        } else {
+        } else if is_structure && kind == Kind::Cache {
+            offer!(self, "Add a replica: a copy of all keys", [] move |edit| raise(edit, Setting::Replicas));
+        } else if !is_structure || kind == Kind::Queue {
             let label = if kind == Kind::Service { "Add an instance" } else { "Add a machine" };
             offer!(self, label, [] move |edit| raise(edit, Setting::Machines));
         }

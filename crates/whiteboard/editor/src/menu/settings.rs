@@ -5,6 +5,7 @@ use crate::amount::{MILLI, Measure, SECOND, Scale};
 use crate::gestures::catalogue::GATEWAY_LIMIT;
 use design::edit::Edit;
 use design::{Design, Kind, POLICIES, Part, RateLimit, Setting, Unit};
+use design_interview::task::structure::{is_size, switch_on};
 
 /// Whether a setting can change anything in this design. One that the user has changed always shows.
 fn applies(design: &Design, part: &Part, setting: Setting) -> bool {
@@ -125,6 +126,18 @@ fn words(setting: Setting, kind: Kind) -> (&'static str, &'static str) {
     }
 }
 
+/// The switch that a structure has in place of a number.
+fn structure_words(kind: Kind, setting: Setting) -> Option<(&'static str, &'static str)> {
+    match (kind, setting) {
+        (Kind::Store, Setting::Shards) => Some(("Sharded", "Its keys may spread over machines.")),
+        (Kind::Queue, Setting::Machines) => Some(("Replicated", "Each broker has a standby.")),
+        (_, Setting::Replicas) => {
+            Some(("Replicated", "Copies share the reads, and can take over."))
+        }
+        _ => None,
+    }
+}
+
 pub(super) fn setting(form: &mut Form, index: usize, setting: Setting) {
     use Setting::*;
     let part = &form.board.design.parts[index];
@@ -141,6 +154,20 @@ pub(super) fn setting(form: &mut Form, index: usize, setting: Setting) {
         );
     };
     let (unit, least, most) = setting.range();
+    if form.board.is_structure() {
+        if let Some(words) = structure_words(part.kind, setting) {
+            return form.switch(words, value > least, &|edit, is_on| {
+                if is_on {
+                    switch_on(&mut edit.design.parts[index], setting)
+                } else {
+                    set(edit, least)
+                }
+            });
+        }
+        if is_size(part.kind, setting) || setting == Threads {
+            return;
+        }
+    }
     let measure = match (unit, setting) {
         (_, MinMachines) if part.get(Autoscale) == 0 => return,
         (_, Partitions | Batch | Keyed) if part.is_work_queue() => return,

@@ -58,6 +58,9 @@ impl Drawing<'_> {
 
     /// The price of a part, and the buttons that kill and restart one of its machines.
     fn machines(&self, part: &Part) -> Tag {
+        if self.board.is_structure() {
+            return tag!(div, hidden: true);
+        }
         let design = &self.board.design;
         let source = tag!(a, href: PRICES, target: "_blank", rel: "noreferrer", title: "The source of the prices");
         let dollars = source.text(format!("${} a month", count(price(design, part))));

@@ -3,7 +3,11 @@
 use super::*;
 use crate::gestures::hints::{gesture, hint};
 use crate::gestures::{Choices, Target};
+use design_interview::attempt::Attempt;
+use design_interview::deep_dive::{grade_now, total};
+use design_interview::problem::Problem;
 use design_interview::task::{bare, first_design, foul, gaps, rules, start};
+use labs_whiteboard::problems;
 
 impl User {
     fn candidate(given: &Design) -> User {
@@ -40,7 +44,27 @@ impl User {
 }
 
 fn problems() -> impl Iterator<Item = Design> {
-    briefs::ALL.iter().map(|brief| briefs::design(brief.key).unwrap())
+    let challenges = briefs::ALL.iter().map(|brief| briefs::design(brief.key).unwrap());
+    challenges.chain(problems::LIST.iter().map(|listed| interview(listed.key).design))
+}
+
+fn interview(key: &str) -> Problem {
+    problems::read(key, &Attempt::default()).unwrap()
+}
+
+#[test]
+fn a_structure_has_switches_in_place_of_sizes() {
+    let feed = interview("feed");
+    let mut user = User::new(feed.first.clone(), Some(feed.board_rules()));
+    user.part("db").turn_on("Sharded").turn_on("Replicated").has("shards = 2, replicas = 1");
+    for name in ["db", "api"] {
+        assert!(
+            user.part(name)
+                .fields()
+                .iter()
+                .all(|field| !["Cores", "Instances", "Shards"].contains(&&*field.label))
+        );
+    }
 }
 
 #[test]
@@ -135,4 +159,23 @@ fn a_quota_leads_to_a_limit_whose_count_can_move() {
     let mut user = first();
     user.open(Menu::Add).choose("Here", "Limit the rate").has("limit 10/s per-key local");
     user.add(Kind::Cache, "Keep the count").has("per-key in cache");
+}
+
+#[test]
+fn the_feed_of_the_textbooks_gets_full_marks_when_it_is_drawn() {
+    let feed = Rc::new(interview("feed"));
+    let mut user = User::new(start(&feed.design), Some(feed.board_rules()));
+    user.take_first(Held::New(Kind::LoadBalancer), &Target::Flow(0));
+    user.show("view").add(Kind::Cache, "Read feed");
+    user.show("publish").add(Kind::Store, "post, in publish").connect("db", "post, in star");
+    user.show("publish").add(Kind::Queue, "new worker");
+    user.put(user.held("worker"), "cache", "each follower");
+    user.show("view").connect("db", "each celebrity").connect("cache", "Read post");
+    user.show("star").connect("cache", "Write post");
+    user.part("db").turn_on("Sharded");
+    for name in ["db", "cache", "jobs"] {
+        user.part(name).turn_on("Replicated");
+    }
+    let marks = grade_now(&feed, &user.board.design).unwrap();
+    assert_eq!(total(&marks).0, 20, "{marks:?}\n{}", user.board.design.write());
 }

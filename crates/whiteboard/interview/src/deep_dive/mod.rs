@@ -2,13 +2,13 @@
 
 mod sidebar;
 
+use super::diagram;
 use super::workbench::Workbench;
 use design::Design;
-use design_interview::deep_dive::{Command, Phase, Progress, Scenario, Session};
+use design_interview::deep_dive::{Command, Exhibit, Phase, Progress, Repair, Scenario, Session};
 use design_interview::problem::Problem;
 use design_interview::task;
 use lab_kit::web::real::Hire;
-use labs_whiteboard::problems;
 use sidebar::{HEADING, Sidebar};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -17,14 +17,16 @@ use whiteboard_review::page::{self as review, Marks, Pool, Stage};
 use widgets::tag;
 use yew::prelude::*;
 
-pub static STYLES: &[&str] = &[review::STYLES[0], review::STYLES[1], include_str!("style.css")];
+pub static STYLES: &[&str] =
+    &[review::STYLES[0], review::STYLES[1], review::sizing::STYLE, include_str!("style.css")];
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub problem: Rc<Problem>,
     /// The positions of the clarifying questions that matter and were not asked.
     pub unasked: Rc<[usize]>,
-    /// The design as it was drawn.
+    /// The design as it was first sized, and as it was handed in.
+    pub first: String,
     pub text: Rc<str>,
     /// It is read once, at the start.
     pub progress: Progress,
@@ -35,12 +37,10 @@ pub struct Props {
 pub struct DeepDive {
     /// Otherwise the reason why it cannot go on.
     pool: Result<Rc<RefCell<Pool<Session>>>, String>,
-    task: Rc<Design>,
     /// The progress that the parent knows.
     saved: Progress,
     /// The key of the choice that is selected, and not yet final.
     picked: String,
-    has_hint: bool,
     /// The question, the phase, and whether a rejection and a hint were there at the last drawing.
     seen: Option<(usize, Option<Phase>, [bool; 2])>,
 }
@@ -50,7 +50,6 @@ pub enum Msg {
     News(Result<(), String>),
     Do(Command),
     Pick(String),
-    Hint,
     Retry,
 }
 
@@ -58,9 +57,8 @@ fn start(
     ctx: &Context<DeepDive>,
     progress: &Progress,
 ) -> Result<Rc<RefCell<Pool<Session>>>, String> {
-    let Props { problem, text, .. } = ctx.props();
-    let reference = problems::solution(&problem.key).unwrap_or_default();
-    let session = Session::new(problem.clone(), reference, text, progress.clone())?;
+    let Props { problem, first, text, .. } = ctx.props();
+    let session = Session::new(problem.clone(), first, text, progress.clone())?;
     let (hire, _) =
         ctx.link().context::<Hire>(Callback::noop()).expect("the interview has workers");
     Pool::start(session, hire, &ctx.link().callback(Msg::News))
@@ -71,13 +69,11 @@ impl Component for DeepDive {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> DeepDive {
-        let Props { problem, progress, .. } = ctx.props();
+        let progress = &ctx.props().progress;
         DeepDive {
             pool: start(ctx, progress),
-            task: Rc::new(problem.design.clone()),
             saved: progress.clone(),
             picked: String::new(),
-            has_hint: false,
             seen: None,
         }
     }
@@ -87,10 +83,9 @@ impl Component for DeepDive {
             (Msg::News(Err(why)), _) => self.pool = Err(format!("A worker has failed: {why}.")),
             (Msg::Retry, _) => self.pool = start(ctx, &self.saved),
             (Msg::Pick(key), _) => self.picked = key,
-            (Msg::Hint, _) => self.has_hint = !self.has_hint,
             (Msg::Do(command), Ok(pool)) => {
                 if matches!(command, Command::Next) {
-                    (self.picked, self.has_hint) = (String::new(), false);
+                    self.picked.clear();
                 }
                 pool.borrow_mut().workload.apply(command);
                 ctx.link().send_message(Msg::News(pool.borrow_mut().dispatch()));
@@ -116,22 +111,21 @@ impl Component for DeepDive {
             Err(why) => return sidebar::failure(why, send, &props.on_done).into(),
         };
         let session = &pool.workload;
-        let sidebar =
-            Sidebar { props, session, picked: &self.picked, has_hint: self.has_hint, send };
+        let sidebar = Sidebar { props, session, picked: &self.picked, send };
         let phase = session.phase();
         let root =
             tag!(section, class: "dive", "aria-label": "Deep dive", "data-phase": sidebar.state());
         if phase == Some(Phase::Fix) {
             let (top, foot) = (Html::from(sidebar.task()), Html::from(sidebar.task_actions()));
             let on_text = send.reform(|text| Msg::Do(Command::Edit(text)));
-            let (text, task, budget) =
-                (Rc::<str>::from(session.draft()), self.task.clone(), session.budget());
+            let (text, problem, budget) =
+                (Rc::<str>::from(session.draft()), props.problem.clone(), session.budget());
             return root
-                .child(html!(<Workbench {text} {task} {budget} {on_text} {top} {foot} />))
+                .child(html!(<Workbench {text} {problem} {budget} {on_text} {top} {foot} />))
                 .into();
         }
         let (body, actions) = sidebar.body();
-        let stage = tag!(div, class: "dive-stage").child(self.stage(session, phase, send));
+        let stage = tag!(div, class: "dive-stage").child(self.stage(session, props, send));
         root.child(
             tag!(div, class: "dive-side")
                 .child(sidebar.head())
@@ -147,7 +141,11 @@ impl Component for DeepDive {
         let now = {
             let session = &pool.borrow().workload;
             let is_rejected = session.rejection().is_some() && !session.is_checking();
-            (self.saved.rounds.len(), session.phase(), [is_rejected, self.has_hint])
+            (
+                self.saved.rounds.len(),
+                session.phase(),
+                [is_rejected, session.round().is_some_and(|round| round.has_hint)],
+            )
         };
         match (self.seen.replace(now), now) {
             (Some(before), _) if before == now => {}
@@ -175,30 +173,52 @@ fn priced_caption(text: &str) -> String {
 }
 
 impl DeepDive {
-    fn stage(&self, session: &Session, phase: Option<Phase>, send: &Callback<Msg>) -> Html {
-        let is_load =
-            session.question().is_some_and(|question| question.scenario == Scenario::Load);
-        let text = Rc::<str>::from(session.progress().final_design(session.text()));
-        let (mut marks, mut fixed) = (Marks::None, None);
-        let (replay, caption) = match (phase, session.answer(), session.comparison()) {
-            (Some(Phase::Done), _, Some(comparison)) => {
-                fixed = Some(comparison.after.clone());
-                (Some(comparison.before.clone()), String::new())
+    fn stage(&self, session: &Session, props: &Props, send: &Callback<Msg>) -> Html {
+        let is_structure = props.problem.rubric.is_some();
+        let (phase, question) = (session.phase(), session.question());
+        let mut text = Rc::<str>::from(session.progress().final_design(session.text()));
+        let (exhibit, after, mut caption) = match (phase, session.answer(), session.comparison()) {
+            (Some(Phase::Done), _, Some(both)) => {
+                (Some(&both.before), Some(&both.after), String::new())
             }
             (Some(Phase::Watch | Phase::Answer), Some(answer), _) => {
-                (Some(answer.replay.clone()), answer.caption.clone())
+                (Some(&answer.exhibit), None, answer.caption.clone())
             }
-            (Some(Phase::Predict), ..) if is_load => {
+            _ => (None, None, priced_caption(&text)),
+        };
+        let mut marks = Marks::None;
+        match (after.or(exhibit), question.filter(|question| !question.scenario.is_full_size())) {
+            (Some(Exhibit::Sheet(result)), _) => {
+                return diagram::with_arithmetic(&result.sheet).into();
+            }
+            (None, None) if is_structure => {
+                // The grade at the end is that of the first drawing.
+                let shown = if session.progress().is_done() { &props.first } else { &*text };
+                return tag!(div, class: "mock-sheet").child(diagram::draw(shown, true)).into();
+            }
+            (None, Some(question)) if is_structure => {
+                (text, caption) = (question.text.clone(), question.share.clone())
+            }
+            (_, Some(question)) if is_structure => caption.clone_from(&question.share),
+            (None, Some(question))
+                if question.scenario == Scenario::Load && phase == Some(Phase::Predict) =>
+            {
                 marks = Marks::Components {
                     picked: self.picked.clone(),
                     on_pick: send.reform(Msg::Pick),
                 };
-                (None, "Press the component that saturates first.".to_owned())
+                caption = String::from("Press the component that saturates first.");
             }
-            _ => (None, priced_caption(&text)),
-        };
+            _ => {}
+        }
+        let [replay, fixed] = [exhibit, after].map(|exhibit| match exhibit? {
+            Exhibit::Run(replay) => Some(replay.clone()),
+            Exhibit::Sheet(_) => None,
+        });
+        let is_model = session.round().is_some_and(|round| round.repair == Repair::Explained);
+        let fixed_name = if is_model { "The model answer" } else { "With the fix" };
         html! {
-            <Stage {text} {replay} has_switch={fixed.is_some()} fixed={fixed.clone()} {marks} {caption}
+            <Stage {text} {replay} has_switch={fixed.is_some()} fixed={fixed.clone()} {fixed_name} {marks} {caption}
                 is_answer=true on_end={send.reform(|()| Msg::Do(Command::Reveal))} />
         }
     }

@@ -4,6 +4,7 @@ use super::{Msg, Props};
 use design::Design;
 use design_interview::deep_dive::{
     Answer, Command, Comparison, Phase, QUESTIONS_MAX, Question, Repair, Round, Session, Slo,
+    Stake, total,
 };
 use lab_kit::measure::numbers::{count, counted};
 use widgets::tag;
@@ -16,7 +17,6 @@ pub struct Sidebar<'a> {
     pub props: &'a Props,
     pub session: &'a Session,
     pub picked: &'a str,
-    pub has_hint: bool,
     pub send: &'a Callback<Msg>,
 }
 
@@ -146,17 +146,10 @@ impl Sidebar<'_> {
         let (session, actions) = (self.session, tag!(div, class: "dive-actions"));
         let body = tag!(div, class: "dive-text", "aria-live": if session.phase().is_some() { "polite" } else { "off" });
         let Some(round) = session.round() else {
-            let (points, most) = session.progress().score();
-            let words = format!(
-                "The deep dive has earned {points} of {most} points. This is your final design on launch day:"
-            );
             let report = tag!(button, class: "go")
                 .text("See the report")
                 .clicked(self.props.on_done.reform(drop));
-            return (
-                body.child(paragraph("", &words)).child(slos(&session.progress().slos)),
-                actions.child(report),
-            );
+            return (self.ending(body), actions.child(report));
         };
         let next = self.button("go", "Continue", Command::Next);
         let (content, buttons) =
@@ -181,7 +174,9 @@ impl Sidebar<'_> {
                     } else {
                         next
                     };
-                    (result(question, round, answer), vec![onward])
+                    let is_optional = answer.defect.is_some() && round.stake == Stake::Nothing;
+                    let skip = is_optional.then(|| self.button("", "Skip", Command::Next));
+                    (result(question, round, answer), [onward].into_iter().chain(skip).collect())
                 }
                 (Some((Phase::Done, _)), _, Some(comparison)) => {
                     (self.comparison(round, comparison), vec![next])
@@ -192,6 +187,25 @@ impl Sidebar<'_> {
                 _ => (self.waiting("Trying load and faults…"), Vec::new()),
             };
         (body.child(content), actions.children(buttons))
+    }
+
+    fn ending(&self, body: Tag) -> Tag {
+        let progress = self.session.progress();
+        let ((points, most), design) = (progress.score(), total(&progress.first));
+        let lead = match progress.first.is_empty() {
+            true => "This is your final design on launch day:".to_owned(),
+            false => format!("Your first drawing has {} of {}:", design.0, design.1),
+        };
+        let marks = progress.first.iter().map(|mark| Slo {
+            label: mark.label.clone(),
+            value: format!("{} of {}", mark.points, mark.most),
+            is_met: mark.points == mark.most,
+        });
+        body.child(paragraph(
+            "",
+            &format!("The deep dive has earned {points} of {most} points. {lead}"),
+        ))
+        .child(slos(&Vec::from_iter(marks.chain(progress.slos.clone()))))
     }
 
     fn choices(&self, question: &Question) -> Tag {
@@ -212,15 +226,12 @@ impl Sidebar<'_> {
                     .children(choices),
             )
             .child(tag!(small).text("If several are true, any of them counts."))
-            .child(fold(
-                "Sizes and steps of your design",
-                false,
-                tag!(pre).text(file.unwrap_or_default()),
-            ))
+            .child(fold("Your design as text", false, tag!(pre).text(file.unwrap_or_default())))
     }
 
     fn comparison(&self, round: &Round, comparison: &Comparison) -> Tag {
-        let shown = self.session.solution().filter(|_| round.repair == Repair::Shown);
+        let is_model = round.repair == Repair::Explained;
+        let shown = self.session.solution().filter(|_| round.repair != Repair::Fixed);
         let figures = comparison.figures.iter().map(|[label, before, after]| {
             let change = if before == after {
                 format!("still {after}")
@@ -231,7 +242,7 @@ impl Sidebar<'_> {
         });
         tag!(div, class: "dive-result dive-text")
             .child(if shown.is_some() {
-                tag!(h3).text("One fix that passes")
+                tag!(h3).text(if is_model { "How the model answer does it" } else { "One fix that passes" })
             } else {
                 verdict(true, "Your fix passes")
             })
@@ -244,7 +255,7 @@ impl Sidebar<'_> {
             .child(
                 tag!(ul, class: "dive-figures", "aria-label": "Before and after").children(figures),
             )
-            .child(tag!(small).text("The interview goes on with this design."))
+            .child(tag!(small).text(if is_model { "No small edit was found, so the picture shows the model answer. Your design stays as it was." } else { "The interview goes on with this design." }))
     }
 
     /// The top of the workbench: what to repair, for how much, and what is still wrong.
@@ -256,6 +267,7 @@ impl Sidebar<'_> {
             return self.heading();
         };
         let budget = match (session.budget(), session.solution()) {
+            _ if self.props.problem.rubric.is_some() => String::new(),
             (Some(budget), _) => {
                 format!("Budget: ${} a month, for the whole design.", count(budget))
             }
@@ -264,7 +276,7 @@ impl Sidebar<'_> {
             }
             (None, None) => "Budget: a fix is being tested to set it…".to_owned(),
         };
-        let hint = self.has_hint.then(|| {
+        let hint = session.round().is_some_and(|round| round.has_hint).then(|| {
             paragraph(
                 "dive-hint",
                 session.solution().map_or("Looking for a fix…", |solution| &solution.hint),
@@ -281,7 +293,7 @@ impl Sidebar<'_> {
             .child(self.button("small", "Watch it again", Command::WatchAgain));
         self.heading()
             .child(tag!(details).child(tag!(summary).text(answer.title.clone())).child(finding))
-            .child(tag!(p).child(tag!(b).text(defect.goal.clone())))
+            .child(tag!(p).child(tag!(b).text(["The goal: ", &defect.goal].concat())))
             .child(paragraph("dive-budget", &budget))
             .child(
                 tag!(div, class: "dive-notes dive-text", "aria-live": "polite")
@@ -292,11 +304,12 @@ impl Sidebar<'_> {
 
     pub fn task_actions(&self) -> Tag {
         let has_no_fix = self.session.solution().is_some_and(|solution| solution.design.is_none());
-        let show = tag!(button, disabled: has_no_fix, title: "It replaces your edits, and earns no point.").text("Show a fix");
-        let hint = tag!(button, "aria-pressed": self.has_hint.to_string()).text("Hint");
+        let show = tag!(button, disabled: has_no_fix, title: "It drops your edits for this question, and earns no point.").text("Show a fix");
+        let round = self.session.round().cloned().unwrap_or_default();
+        let hint = tag!(button, "aria-pressed": round.has_hint.to_string()).text("Hint");
         let actions = tag!(div, class: "dive-actions")
             .child(self.button("go", "Check", Command::Check))
-            .child(hint.clicked(self.send.reform(|_| Msg::Hint)))
+            .child(hint.clicked(self.send.reform(|_| Msg::Do(Command::Hint))))
             .child(show.clicked(self.send.reform(|_| Msg::Do(Command::ShowFix))))
             .child(self.button("", "Skip", Command::Next));
         let status = match self.session.is_checking() {
@@ -304,10 +317,15 @@ impl Sidebar<'_> {
             false if has_no_fix => {
                 tag!(small, role: "status").text("The search has found no fix to show.")
             }
-            false if self.session.solution().is_some_and(|solution| solution.is_model) => {
-                tag!(small, role: "status").text("“Show a fix” replaces your whole design here.")
-            }
-            false => tag!(small).text("Only your own fix earns the point. The hint is free."),
+            false => tag!(small).text(match (round.stake, round.fix_points()) {
+                (Stake::Nothing, _) => {
+                    "No requirement demands this fix, so it is not scored.".to_owned()
+                }
+                (_, 1) => "Your own fix earns 1 point.".to_owned(),
+                (_, points) => format!(
+                    "Your own fix earns {points} points. The hint and each failed check cost one."
+                ),
+            }),
         };
         tag!(div, class: "dive-text").child(status).child(actions)
     }

@@ -1,7 +1,7 @@
 //! The figures below the name of a flow or a part.
 
 use super::reading::{Group, Reading, Topic};
-use super::roles::{size, titles};
+use super::roles::{size, structure, titles};
 use super::shapes::RACK;
 use crate::bytes::is_cdn;
 use crate::symptoms::Symptom;
@@ -115,7 +115,11 @@ pub fn part_note(reading: &Reading, group: &Group) -> Note {
     // A replica in another region takes no writes.
     let is_counted = !reading.is_overloaded(group)
         && (group.is_whole(plan) || group.sum(|machine| machine.is_leader.into()) > 0);
-    if reading.topic == Topic::Design {
+    if let Some((_, limit)) =
+        reading.limits.iter().find(|(name, _)| name == reading.model.part_name(part))
+    {
+        (vec![limit.clone(), "at a limit".to_owned()], Colour::Lost)
+    } else if reading.topic == Topic::Design {
         (description(reading, group), Colour::Soft)
     } else if let Some(fault) = moment.fault(part, &group.machines).filter(is_reported) {
         told(fault)
@@ -197,6 +201,13 @@ fn description(reading: &Reading, group: &Group) -> Vec<String> {
         && !is_cdn(plan, group.part)
     {
         titles.push(kind_label(site.kind).to_owned());
+    }
+    if reading.is_structure && !site.kind.is_managed() {
+        let marks = structure(&reading.model, group.part);
+        // Where both do not fit, the shape says what it is.
+        let whole =
+            titles.iter().flat_map(|title| marks.iter().take(1).map(|mark| both(title, mark)));
+        return [whole.collect(), marks, titles, vec![kind_label(site.kind).to_owned()]].concat();
     }
     let pooled = (site.pool > 0).then(|| format!("{size} · pool {}", site.pool));
 

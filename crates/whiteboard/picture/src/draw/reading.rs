@@ -51,6 +51,10 @@ pub struct Group {
 pub struct Reading {
     pub model: Simulation,
     pub topic: Topic,
+    /// Whether the design is yet to be sized.
+    pub is_structure: bool,
+    /// The name of each component that no size helps, with its limit.
+    pub limits: Vec<(String, String)>,
     pub summary: String,
     pub headline: Headline,
     pub gauges: Rc<Gauges>,
@@ -115,6 +119,8 @@ impl Reading {
         Reading {
             model: model.clone(),
             topic: Topic::Diagram,
+            is_structure: false,
+            limits: Vec::new(),
             summary: headline.text.clone(),
             headline,
             gauges,

@@ -2,7 +2,7 @@
 
 use super::reading::Group;
 use crate::bytes::is_cdn;
-use design::{Kind, Product};
+use design::{Kind, Product, Setting};
 use design_sim::plan::{PartId, Plan};
 use design_sim::simulation::{Simulation, kind_label, machine_label};
 use lab_kit::measure::numbers::counted;
@@ -24,6 +24,22 @@ pub fn titles(model: &Simulation, id: PartId) -> Vec<String> {
         .filter(|label| !label.eq_ignore_ascii_case(&part.name));
     let both = product.zip(role).map(|(product, role)| [product, " ", role].concat());
     both.into_iter().chain(product.or(role).map(str::to_owned)).collect()
+}
+
+/// The wordings of what was chosen for a component that has no size yet.
+pub fn structure(model: &Simulation, id: PartId) -> Vec<String> {
+    let part = &model.design.parts[usize::from(id)];
+    let is_replicated = part.get(Setting::Replicas) > 0
+        || part.kind == Kind::Queue && part.get(Setting::Machines) > 1;
+    let wordings: &[&str] = match (part.get(Setting::Shards) > 1, is_replicated) {
+        (_, true) if is_cdn(&model.plan, id) => &["CDN, replicated", "CDN"],
+        _ if is_cdn(&model.plan, id) => &["CDN"],
+        (true, true) => &["sharded, replicated", "shards, replicas", "sharded, repl."],
+        (true, false) => &["sharded"],
+        (false, true) => &["replicated"],
+        (false, false) => &[],
+    };
+    wordings.iter().map(|words| (*words).to_owned()).collect()
 }
 
 /// What a group is: its role, or else its size.

@@ -19,7 +19,7 @@ fn series(clip: &Clip) -> &[f64] {
 }
 
 /// `colour` is that of the run as designed.
-pub fn draw(player: &Player, colour: Colour, area: Rect, canvas: Canvas) -> Tag {
+pub fn draw(player: &Player, colour: Colour, fixed_name: &str, area: Rect, canvas: Canvas) -> Tag {
     let track = player.track();
     let Playback::Run { fault, label: name, unit, series: shown, .. } = &player.clip().playback
     else {
@@ -97,7 +97,7 @@ pub fn draw(player: &Player, colour: Colour, area: Rect, canvas: Canvas) -> Tag 
         .children([0.0, most].into_iter().filter(|_| canvas.is_wide).map(tick))
         .child(tag!(path, class: "review-playhead", d: path(&[('M', &[place(now, 0.0).x, plot.y]), ('v', &[plot.height])])))
         .maybe(line(designed, "review-designed", "as designed", colour, !is_fix_above))
-        .maybe(line(fixed, "review-fixed", "with the fix", Colour::Ok, is_fix_above))
+        .maybe(line(fixed, "review-fixed", &fixed_name.to_ascii_lowercase(), Colour::Ok, is_fix_above))
         .child(if canvas.is_wide { figure.start() } else { figure.end() })
         .child(name.within(canvas.pick(136.0, plot.width - 100.0), canvas.pick(3, 1)))
 }

@@ -7,6 +7,7 @@ mod diagram;
 mod findings;
 mod panel;
 mod pool;
+pub mod sizing;
 mod stage;
 mod tools;
 
@@ -26,14 +27,14 @@ pub const STYLES: [&str; 2] = [whiteboard_player::controls::STYLE, include_str!(
 pub fn draw(props: Props) -> Html {
     apart!(page_review_whiteboard, props, |props: Props| {
         static ADOPTED: Once = Once::new();
-        ADOPTED.call_once(adopt_style);
+        ADOPTED.call_once(|| adopt_style(&STYLES.concat()));
         html!(<Panel ..props />)
     })
 }
 
-fn adopt_style() {
+fn adopt_style(style: &str) {
     if let Ok(sheet) = CssStyleSheet::new()
-        && sheet.replace_sync(&STYLES.concat()).is_ok()
+        && sheet.replace_sync(style).is_ok()
     {
         gloo::utils::document().adopted_style_sheets().push(&sheet);
     }

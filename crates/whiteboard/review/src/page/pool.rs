@@ -3,17 +3,18 @@
 use super::cache::Cache;
 use design_interview::deep_dive::Session;
 use design_review::{Observation, Review, Runner, Trial};
+use design_size::Sizing;
 use js_sys::Uint8Array;
 use lab_kit::web::real::{Heard, Hire, Hired, Post};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Callback;
 
-/// Each worker has a memory of its own.
-const WORKERS_MAX: usize = 4;
-
 /// What hands out trials, and takes in their observations.
 pub trait Workload: 'static {
+    /// Each worker has a memory of its own.
+    const WORKERS_MAX: usize = 4;
+
     fn next_trial(&mut self) -> Option<Trial>;
     fn record(&mut self, trial: &Trial, observation: Observation);
     fn is_done(&self) -> bool;
@@ -48,6 +49,22 @@ impl Workload for Session {
     }
 }
 
+impl Workload for Sizing {
+    const WORKERS_MAX: usize = 1;
+
+    fn next_trial(&mut self) -> Option<Trial> {
+        self.next_trial()
+    }
+
+    fn record(&mut self, trial: &Trial, observation: Observation) {
+        self.record(trial, observation);
+    }
+
+    fn is_done(&self) -> bool {
+        self.result().is_some()
+    }
+}
+
 pub struct Pool<W> {
     pub workload: W,
     workers: Vec<(Hired, Duty)>,
@@ -67,7 +84,7 @@ impl<W: Workload> Pool<W> {
         on_news: &Callback<Result<(), String>>,
     ) -> Result<Rc<RefCell<Self>>, String> {
         let cores = gloo::utils::window().navigator().hardware_concurrency() as usize;
-        let count = if workload.is_done() { 0 } else { cores.clamp(1, WORKERS_MAX) };
+        let count = if workload.is_done() { 0 } else { cores.clamp(1, W::WORKERS_MAX) };
         let pool = Rc::new(RefCell::new(Pool { workload, workers: Vec::new() }));
         for nth in 0..count {
             let (weak, on_news) = (Rc::downgrade(&pool), on_news.clone());

@@ -34,6 +34,9 @@ pub struct Props {
     /// The same run with a fix, which may come later.
     pub fixed: Option<Rc<Replay>>,
     pub has_switch: bool,
+    /// The name of the second run.
+    #[prop_or("With the fix")]
+    pub fixed_name: &'static str,
     /// The position of the switch, where the owner keeps it.
     #[prop_or_default]
     pub with_fix: Option<bool>,
@@ -155,7 +158,7 @@ impl Component for Stage {
             .child(switch(ctx, player))
             .maybe(words.map(|words| caption.text(words)))
             .child(diagram)
-            .child(self.evidence(player, reading, colour))
+            .child(self.evidence(player, reading, colour, props.fixed_name))
             .child(self.transport(ctx, player))
             .into()
     }
@@ -204,7 +207,13 @@ impl Stage {
     }
 
     /// The chart of a run, or the requests of a counterexample.
-    fn evidence(&self, player: &Player, reading: &Reading, colour: Colour) -> Tag {
+    fn evidence(
+        &self,
+        player: &Player,
+        reading: &Reading,
+        colour: Colour,
+        fixed_name: &str,
+    ) -> Tag {
         let (canvas, is_by_steps) = (self.canvas(), player.track().is_by_steps());
         let height =
             if player.designed.track().is_by_steps() { 240.0 } else { canvas.pick(190.0, 150.0) };
@@ -212,7 +221,7 @@ impl Stage {
         tag!(svg, class: "picture review-evidence", role: "group", "aria-label": if is_by_steps { "Trace" } else { "Chart" }, height: height)
             .maybe(area.is_seen().then(|| match is_by_steps {
                 true => waterfall::draw(reading, waterfall::subject(reading, 0), area, canvas),
-                false => chart::draw(player, colour, area, canvas),
+                false => chart::draw(player, colour, fixed_name, area, canvas),
             }))
     }
 
@@ -266,5 +275,5 @@ fn switch(ctx: &Context<Stage>, player: &Player) -> Tag {
     };
     tag!(div, class: "review-switch", role: "group", "aria-label": "Variant", hidden: !ctx.props().has_switch)
         .child(button(Variant::Designed, "As designed", false))
-        .child(button(Variant::Fixed, "With the fix", player.fixed.is_none()))
+        .child(button(Variant::Fixed, ctx.props().fixed_name, player.fixed.is_none()))
 }

@@ -5,7 +5,7 @@ use crate::whiteboard::model::examples::Example;
 use crate::whiteboard::{Whiteboard, problems};
 use design::edit::task::empty_board;
 use design::{Design, syntax};
-use design_interview::problem::Problem;
+use design_interview::attempt::Attempt;
 use design_sim::engine::{Engine, State};
 use design_sim::goals::{self, Goal};
 use design_sim::simulation::Simulation;
@@ -175,13 +175,11 @@ fn assert_cheats_fail(naive: &str, test: syntax::Entry<'_>) {
 }
 
 #[test]
-fn each_brief_is_a_mock_interview_on_the_same_design() {
-    assert_eq!(problems::LIST.len(), ALL.len());
-    for listed in problems::LIST {
-        let problem = Problem::read(problems::text(listed.key).unwrap()).unwrap();
-        assert_eq!(design(problems::solution(listed.key).unwrap()).brief, Some(problem.key));
-        assert_eq!(problem.name, listed.name);
-        assert_eq!(problem.design, design(brief(listed.key).text));
+fn an_attempt_of_format_1_keeps_the_design_of_its_challenge() {
+    let old = Attempt::read(r#"{"format":1}"#).unwrap();
+    for brief in &ALL[..12] {
+        assert_eq!(problems::read(brief.key, &old).unwrap().design, design(brief.text));
+        assert!(problems::read(brief.key, &Attempt::default()).unwrap().rubric.is_some());
     }
 }
 

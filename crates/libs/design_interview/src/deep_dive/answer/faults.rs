@@ -1,6 +1,6 @@
 //! What users see of a fault, and what model checking finds.
 
-use super::{Answer, Defect};
+use super::{Answer, Defect, Exhibit};
 use crate::deep_dive::question::{BRIEF, HARM, LASTING, NONE, THROUGHOUT};
 use crate::deep_dive::replay::{Metric, Recording, Setup, counterexample};
 use crate::deep_dive::subject::{DATA_SLOS, Subject, crash_of_a_writer};
@@ -104,7 +104,7 @@ pub async fn of_fault(
         why,
         scope: "This is one run with one fault. A request counts as an error once it is past its timeout.".to_owned(),
         slos: Vec::new(),
-        replay: Rc::new(before.replay.clone()),
+        exhibit: Exhibit::Run(Rc::new(before.replay.clone())),
         caption: experiment.label(),
         labs: vec![symptom.and_then(data_lab).unwrap_or(lab).to_owned()],
         defect: symptom.map(|symptom| defect(symptom, &outcome, load, setup, before)),
@@ -138,7 +138,7 @@ pub async fn of_data(subject: &Subject, load: f64) -> Answer {
         why,
         scope: "Model checking has at most two requests and one fault, and can stop at its limit of work. One crash also ran under load.".to_owned(),
         slos: Vec::new(),
-        replay: Rc::new(before.replay.clone()),
+        exhibit: Exhibit::Run(Rc::new(before.replay.clone())),
         caption: format!("One such crash under load. {}", crash.label()),
         labs: vec![symptom.and_then(data_lab).unwrap_or("message-queue").to_owned()],
         defect: symptom.map(|symptom| defect(symptom, &outcome, load, setup, before)),
@@ -235,7 +235,6 @@ fn defect(
         is_required: false,
         symptom: Some(symptom.clone()),
         tolerated: others.map(Symptom::id).collect(),
-        setup,
-        before,
+        run: Some((setup, before)),
     }
 }

@@ -1,6 +1,6 @@
 //! The component that saturates first, and whether that leaves room to grow.
 
-use super::{Answer, Defect};
+use super::{Answer, Defect, Exhibit};
 use crate::deep_dive::replay::{Metric, Setup};
 use crate::deep_dive::subject::Subject;
 use design::Kind;
@@ -127,7 +127,7 @@ pub async fn answer(subject: &Subject) -> Answer {
             "{method} Caches are warm, and all machines are up. Latency rises well before saturation."
         ),
         slos: Vec::new(),
-        replay,
+        exhibit: Exhibit::Run(replay),
         caption: format!(
             "A run at {} today’s load{}",
             times(shown),
@@ -170,7 +170,6 @@ async fn defect(subject: &Subject, load: f64) -> Option<Defect> {
         is_required,
         symptom: Some(symptom),
         tolerated: Vec::new(),
-        before: setup.record(subject, &baseline.design, None).await,
-        setup,
+        run: Some((setup.clone(), setup.record(subject, &baseline.design, None).await)),
     })
 }

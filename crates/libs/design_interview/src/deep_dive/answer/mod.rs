@@ -1,6 +1,7 @@
 //! What happens in a scenario, and which choices are true of the run that plays.
 
 mod faults;
+mod full_size;
 mod load;
 mod slos;
 
@@ -10,7 +11,15 @@ use super::replay::{Recording, Setup};
 use super::subject::Subject;
 use design_review::Replay;
 use design_review::symptom::Symptom;
+use design_size::Confirmation;
 use std::rc::Rc;
+
+/// What stands on the stage.
+#[derive(Clone)]
+pub enum Exhibit {
+    Run(Rc<Replay>),
+    Sheet(Rc<Confirmation>),
+}
 
 pub struct Answer {
     /// The keys of all true choices.
@@ -22,7 +31,7 @@ pub struct Answer {
     pub scope: String,
     /// The verdict, if the question is on SLOs.
     pub slos: Vec<Slo>,
-    pub replay: Rc<Replay>,
+    pub exhibit: Exhibit,
     /// What the replay shows.
     pub caption: String,
     pub labs: Vec<String>,
@@ -43,12 +52,14 @@ pub struct Defect {
     pub(super) symptom: Option<Symptom>,
     /// The ids of other causes that the experiment has shown. They may stay.
     pub(super) tolerated: Vec<String>,
-    pub(super) setup: Setup,
-    pub(super) before: Recording,
+    /// The run that shows it. The whole load has a sheet instead.
+    pub(super) run: Option<(Setup, Recording)>,
 }
 
 pub async fn find(subject: &Subject, question: &Question) -> Answer {
     match &question.scenario {
+        Scenario::Own(own) if own.is_load() => full_size::answer(subject, own).await,
+        Scenario::Own(own) => slos::answer(&subject.under(Some(own)), question).await,
         Scenario::Slos { .. } => slos::answer(subject, question).await,
         Scenario::Load => load::answer(subject).await,
         Scenario::Data => faults::of_data(subject, question.load).await,

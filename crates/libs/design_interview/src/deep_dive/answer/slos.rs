@@ -1,7 +1,7 @@
 //! The verdict on the problem's SLOs, under its own faults.
 
 use super::faults::data_lab;
-use super::{Answer, Defect};
+use super::{Answer, Defect, Exhibit};
 use crate::deep_dive::progress::Slo;
 use crate::deep_dive::question::{NONE, Question};
 use crate::deep_dive::replay::{Metric, Setup, counterexample};
@@ -15,7 +15,9 @@ use std::rc::Rc;
 
 pub async fn answer(subject: &Subject, question: &Question) -> Answer {
     let (verdict, design) = (subject.verdict().await, subject.judged());
-    let is_asked = |slo: &&JudgedSlo| question.choices.iter().any(|choice| choice.key == slo.label);
+    let own = question.scenario.own();
+    let key = |slo: &JudgedSlo| if own.is_some() { slo.key.clone() } else { slo.label.clone() };
+    let is_asked = |slo: &&JudgedSlo| question.choices.iter().any(|choice| choice.key == key(slo));
     let missed = Vec::from_iter(verdict.slos.iter().filter(is_asked).filter(|slo| !slo.is_met));
     let seed = verdict.missed_seed.unwrap_or(SEED);
     let run = subject.trials.run(&design, seed, None).await;
@@ -43,11 +45,14 @@ pub async fn answer(subject: &Subject, question: &Question) -> Answer {
         ),
         None => setup.record(subject, &design, None).await,
     };
-    let (title, why) = explain(&verdict, first, &missed);
+    let (title, why) = match own.filter(|_| first.is_none() && verdict.foul.is_none()) {
+        Some(own) => (own.success().to_owned(), String::new()),
+        None => explain(&verdict, first, &missed),
+    };
     let mut answer = Answer {
         truths: missed
             .iter()
-            .map(|slo| slo.label.clone())
+            .map(|slo| key(slo))
             .chain(first.is_none().then(|| NONE.to_owned()))
             .collect(),
         title,
@@ -58,10 +63,18 @@ pub async fn answer(subject: &Subject, question: &Question) -> Answer {
             verdict.scope,
             verdict.caveats.join(" ")
         ),
-        slos: verdict.slos.iter().map(Slo::from).collect(),
-        replay: Rc::new(before.replay.clone()),
+        slos: verdict
+            .slos
+            .iter()
+            .filter(|slo| own.is_none() || is_asked(slo))
+            .map(Slo::from)
+            .collect(),
+        exhibit: Exhibit::Run(Rc::new(before.replay.clone())),
         caption: format!("One of {} runs. The SLOs count the worst", SEEDS.len()),
-        labs: subject.problem.labs.iter().take(2).map(|(slug, _)| slug.clone()).collect(),
+        labs: own.map_or_else(
+            || subject.problem.labs.iter().take(2).cloned().collect(),
+            |own| vec![own.lab.clone()],
+        ),
         defect: None,
     };
     if first.is_some() || verdict.foul.is_some() {
@@ -70,7 +83,10 @@ pub async fn answer(subject: &Subject, question: &Question) -> Answer {
             answer.labs = vec![lab.to_owned()];
         }
         answer.defect = Some(Defect {
-            goal: "Meet all SLOs, under the same load and faults.".to_owned(),
+            goal: own
+                .map_or("Meet all SLOs, under the same load and faults", |own| own.success())
+                .to_owned()
+                + ".",
             causes: missed
                 .iter()
                 .map(|slo| slo.key.clone())
@@ -80,8 +96,7 @@ pub async fn answer(subject: &Subject, question: &Question) -> Answer {
             is_required: true,
             symptom,
             tolerated: Vec::new(),
-            setup,
-            before,
+            run: Some((setup, before)),
         });
     }
     answer

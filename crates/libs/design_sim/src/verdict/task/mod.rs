@@ -34,7 +34,9 @@ fn observe_needs(task: &mut Design) {
     for at in 0..task.flows.len() {
         let mut needs = task.possible_needs(&task.flows[at]);
         let flow = &mut task.flows[at];
-        needs.retain(|need| need.is_order() || flow.needs.contains(need));
+        // A solution may update a record without reading it, unless the task says otherwise.
+        let is_update = |need: &Need| matches!(need, Need::Read { read, write } if read == write);
+        needs.retain(|need| need.is_order() && !is_update(need) || flow.needs.contains(need));
         (flow.needs, flow.rate, flow.arrivals) =
             (needs, flow.rate.clamp(1.0, 20.0), Arrivals::Steady);
     }

@@ -1,0 +1,88 @@
+//! `faultline design size`: the machines that a design needs for its load.
+
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use clap::Args;
+use command_kit::misplaced::{Input, with_hint};
+use command_kit::output::{note, print, print_json, printable};
+use design_size::{CAVEAT, Confirmation, Limit, Row, Sizing};
+use serde_json::{Value, json};
+
+use crate::file::{open, read, require_flows};
+
+/// Size each component for the design's load, or name the limit that no size solves.
+///
+/// The structure stays: a database gets more shards only if it has at least two, and more replicas
+/// only if it has one. A short run at full size confirms the result. The sized design goes to
+/// standard output, and the arithmetic to standard error.
+///
+/// Exit codes: 0 when the sized design carries its load, 1 at a limit or when that run misses an
+/// SLO, 64 when the file cannot be used.
+#[derive(Debug, Args)]
+pub struct Size {
+    /// The design, or `-` for standard input.
+    file: PathBuf,
+
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+impl Size {
+    pub fn run(self) -> anyhow::Result<ExitCode> {
+        let file = open(&self.file).map_err(|why| with_hint(why, &self.file, &[Input::Design]))?;
+        require_flows(&file)?;
+        let result = Sizing::new(&read(&file)?).finish();
+        let sized = result.sheet.limits.is_empty().then(|| result.sheet.design.rewrite(&file.text));
+        if self.json {
+            print_json(&json(&result, sized))?;
+        } else {
+            print(&sized.unwrap_or_default())?;
+            note(printable(&text(&result)));
+        }
+        Ok(ExitCode::from(u8::from(!result.holds())))
+    }
+}
+
+fn text(result: &Confirmation) -> String {
+    let (sheet, mut lines) = (&result.sheet, Vec::new());
+    for row in &sheet.rows {
+        lines.push(format!("{}: {}", row.part, row.size));
+        lines.extend(row.lines.iter().map(|line| format!("  {line}")));
+    }
+    lines.push(format!("\n{CAVEAT}\n"));
+    lines.extend(
+        sheet
+            .limits
+            .iter()
+            .map(|limit| format!("{}.\n  {} {}", limit.headline(), limit.why, limit.cure.advice())),
+    );
+    if sheet.limits.is_empty() {
+        lines.push(result.scope.clone());
+        lines.extend(result.figures.iter().map(|(label, value, is_met)| {
+            format!("  {:8}{label}: {value}", if *is_met { "ok" } else { "missed" })
+        }));
+        lines.push(format!("{}. It costs {}.", result.headline(), sheet.price_words()));
+    }
+    lines.join("\n")
+}
+
+fn json(result: &Confirmation, design: Option<String>) -> Value {
+    let row = |row: &Row| json!({ "name": row.part, "size": row.size, "arithmetic": row.lines });
+    let limit = |limit: &Limit| json!({ "component": limit.part, "title": limit.title, "why": limit.why, "advice": limit.cure.advice() });
+    let figures = result
+        .figures
+        .iter()
+        .map(|(label, value, is_met)| json!({ "label": label, "value": value, "met": is_met }));
+    json!({
+        "passed": result.holds(),
+        "components": Vec::from_iter(result.sheet.rows.iter().map(row)),
+        "limits": Vec::from_iter(result.sheet.limits.iter().map(limit)),
+        "cost": result.sheet.price(),
+        "scope": result.scope,
+        "figures": Vec::from_iter(figures),
+        "caveat": CAVEAT,
+        "design": design,
+    })
+}

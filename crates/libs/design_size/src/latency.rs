@@ -1,0 +1,111 @@
+//! The mean seconds of steps and endpoints while nothing queues. By Little's law they give threads and partitions.
+
+use crate::stream::root;
+use design::{Address, Design, Each, Keys, Kind, Location, Part, Setting, Step, Verb};
+use kernel::Span;
+
+/// The bytes a second of one transfer.
+const TRANSFER: f64 = 100e6;
+
+pub fn secs(span: Span) -> f64 {
+    span.as_micros() as f64 / 1e6
+}
+
+/// The seconds for which a call holds a core, stalls included.
+pub fn work(part: &Part, mean: Option<Span>) -> f64 {
+    let stalls = part.get(Setting::Stalls) as f64 / 1e6 * secs(part.span(Setting::Stall));
+    secs(mean.unwrap_or(part.span(Setting::Work))) + stalls
+}
+
+/// The calls that one run of a step makes. A followed celebrity is not among them.
+pub fn repetitions(design: &Design, step: &Step) -> f64 {
+    let data = step.verb.data().and_then(|name| design.data_set(name));
+    match (step.options.each, data.map(|data| &root(design, data).keys)) {
+        (Some(Each::Times(times)), _) | (Some(Each::Shard), Some(&Keys::Shards(times))) => {
+            times.into()
+        }
+        (Some(Each::Follower | Each::Followee), Some(&Keys::Counted { followers, .. })) => {
+            followers.into()
+        }
+        _ => 1.0,
+    }
+}
+
+pub fn position(design: &Design, address: &Address) -> Option<usize> {
+    design.endpoints.iter().position(|endpoint| endpoint.address == *address)
+}
+
+pub struct Latencies<'a> {
+    design: &'a Design,
+    endpoints: Vec<Option<f64>>,
+}
+
+impl<'a> Latencies<'a> {
+    pub fn new(design: &'a Design) -> Latencies<'a> {
+        Latencies { design, endpoints: vec![None; design.endpoints.len()] }
+    }
+
+    pub fn endpoint(&mut self, nth: usize) -> f64 {
+        let time = self.endpoints[nth].unwrap_or_else(|| self.rest(nth, 0));
+        *self.endpoints[nth].insert(time)
+    }
+
+    /// From the start of a stage to the response.
+    pub fn rest(&mut self, nth: usize, stage: usize) -> f64 {
+        let endpoint = &self.design.endpoints[nth];
+        let Some(service) = self.design.part(&endpoint.address.service) else { return 0.0 };
+        let stages = endpoint.turns().0.iter().skip(stage);
+        stages
+            .map(|steps| steps.iter().map(|step| self.step(service, step)).fold(0.0, f64::max))
+            .sum()
+    }
+
+    /// A read with `else` counts as a miss.
+    fn step(&mut self, service: &Part, step: &Step) -> f64 {
+        let (design, options) = (self.design, step.options);
+        let callee = step.verb.parts().filter_map(|name| design.part(name));
+        let callee = callee.take(if step.verb.data().is_some() { 2 } else { 1 }).last();
+        let once = match (&step.verb, callee) {
+            (Verb::Work { mean, .. }, _) => work(service, Some(*mean)),
+            (Verb::Call { to, .. }, Some(callee)) => {
+                self.round_trip(service, callee)
+                    + position(design, to).map_or(0.0, |nth| self.endpoint(nth))
+            }
+            (_, Some(callee)) => self.call(service, callee, step),
+            (_, None) => 0.0,
+        };
+        let (times, at_once) =
+            (repetitions(design, step), f64::from(options.at_once.unwrap_or(100)));
+        // The slowest of n exponential times takes about 1 + ln n times their mean.
+        let rounds = (times / at_once).max(1.0) + libm::log(times.clamp(1.0, at_once));
+        once * rounds * options.chance.map_or(1.0, design::Share::fraction)
+    }
+
+    /// One call to a component that is no service.
+    pub fn call(&self, service: &Part, callee: &Part, step: &Step) -> f64 {
+        let is_write = !matches!(step.verb, Verb::Read { .. });
+        let put = (is_write && callee.kind == Kind::Blobs).then(|| callee.span(Setting::Put));
+        let served = self.round_trip(service, callee) + work(callee, step.options.takes.or(put));
+        let patience = step.options.timeout.unwrap_or(service.span(Setting::ThirdPartyTimeout));
+        let data = step.verb.data().and_then(|name| self.design.data_set(name));
+        let is_replicated =
+            is_write && callee.get(Setting::Sync) > 0 && self.design.copies(callee) > 1;
+        let replication = match callee.location {
+            _ if !is_replicated => 0.0,
+            Location::Each => secs(self.design.run.distance),
+            _ => secs(self.design.run.network),
+        };
+        served
+            + replication
+            + callee.get(Setting::Drops) as f64 / 1e6 * secs(patience)
+            + data.map_or(0.0, |data| data.size as f64 / TRANSFER)
+    }
+
+    fn round_trip(&self, caller: &Part, callee: &Part) -> f64 {
+        let region = |part: &Part| {
+            (part.location != Location::Each).then(|| self.design.region(part.location.word()))
+        };
+        let is_near = region(callee).is_none() || region(callee) == region(caller);
+        secs(if is_near { self.design.run.network } else { self.design.run.distance })
+    }
+}

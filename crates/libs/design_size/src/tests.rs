@@ -1,0 +1,156 @@
+use super::*;
+use design::Setting;
+use design_review::{Resource, Runner};
+
+const SHOP: &str = r#"format = 1
+[components]
+api = { kind = "service" }
+worker = { kind = "service" }
+jobs = { kind = "queue" }
+hot = { kind = "cache", entries = 1000 }
+db = { kind = "database" }
+[data]
+item = { keys = 10_000, zipf = 0.5 }
+[endpoints]
+api.show = ["work 3ms", "read item from db"]
+worker.save = ["work 1ms", "write item to db"]
+[flows]
+show = { to = "api.show", rate = 4000 }
+"#;
+
+const QUEUED: (&str, &str) = ("read item from db", "send worker.save via jobs");
+const CACHED: (&str, &str) = ("from db", "from hot else db");
+const SHARDED: (&str, &str) = ("\"database\"", "\"database\", shards = 2");
+const REPLICATED: (&str, &str) = ("\"database\"", "\"database\", replicas = 1");
+const ONE_KEY: (&str, &str) = ("keys = 10_000", "keys = 1");
+const HEAVY: (&str, &str) = ("4000", "40_000");
+
+fn shop(edits: &[(&str, &str)]) -> Design {
+    let text = edits.iter().fold(SHOP.to_owned(), |text, (from, to)| {
+        assert!(text.contains(from), "{from}");
+        text.replace(from, to)
+    });
+    Design::read(&text).unwrap()
+}
+
+#[test]
+fn a_fleet_has_rate_times_work_at_60_percent_and_a_spare() {
+    let row = &size(&shop(&[HEAVY]), 1.0).rows[0];
+    assert_eq!(row.lines[0], "40,000 calls a second × 3 ms = 120 busy cores.");
+    assert_eq!(row.size, "26 instances of 8 cores");
+}
+
+#[test]
+fn a_run_keeps_the_cores_as_busy_as_the_arithmetic_says() {
+    for edits in [&[][..], &[CACHED], &[QUEUED], &[("from db", "from db each 3 chance 50%")]] {
+        let design = shop(edits);
+        let (sized, demands) = (size(&design, 1.0).design, demand::of(&design));
+        let run = Runner::default().run(&Sizing::new(&design).next_trial().unwrap());
+        let usage = run
+            .usage
+            .iter()
+            .find(|usage| (usage.part, usage.resource) == (4, Resource::Cpu))
+            .unwrap();
+        let paper = demands.parts[4].all().cores / sized.parts[4].get(Setting::Cores) as f64;
+        assert!(
+            (usage.share - paper).abs() < 0.03 && paper > 0.5,
+            "{edits:?}: {} and {paper}",
+            usage.share
+        );
+    }
+}
+
+#[test]
+fn a_limit_has_no_price_and_its_cure_ends_it() {
+    for (edits, title, cure, change) in [
+        (
+            &[("zipf", "stored = '137TB', zipf"), REPLICATED][..],
+            "137 TB on one machine",
+            Cure::Shard,
+            SHARDED,
+        ),
+        (&[HEAVY], "80 busy cores on one machine", Cure::Shard, SHARDED),
+        (&[HEAVY, ONE_KEY, SHARDED], "one key needs 89 cores", Cure::Replicate, REPLICATED),
+        (
+            &[("4000", "27_000"), ONE_KEY, CACHED],
+            "one key needs 3 cores",
+            Cure::Replicate,
+            ("entries", "replicas = 1, entries"),
+        ),
+        (
+            &[
+                ONE_KEY,
+                ("read item from db", "call worker.save"),
+                ("write item", "add item"),
+                ("rate =", "adds = 'item', rate ="),
+            ],
+            "one row gets 8 s of writes each second",
+            Cure::SpreadWrites,
+            ("call worker.save", QUEUED.1),
+        ),
+    ] {
+        let sheet = size(&shop(edits), 1.0);
+        let limit = sheet.limits.last().unwrap();
+        assert_eq!((&limit.title[..], limit.cure, sheet.price()), (title, cure, None));
+        let cured = Sizing::new(&shop(&[edits, &[change]].concat())).finish();
+        assert!(cured.holds(), "{title}: {}", cured.headline());
+    }
+}
+
+#[test]
+fn sizing_keeps_the_structure_and_a_second_press_changes_nothing() {
+    for edits in [
+        &[][..],
+        &[SHARDED],
+        &[REPLICATED],
+        &[HEAVY, QUEUED, SHARDED],
+        &[("4000", "0.01"), SHARDED],
+    ] {
+        let structure = |design: &Design| {
+            (design.parts[4].get(Setting::Shards) > 1, design.parts[4].get(Setting::Replicas) > 0)
+        };
+        let sized = size(&shop(edits), 1.0).design;
+        assert_eq!(structure(&sized), structure(&shop(edits)));
+        assert_eq!(size(&Design::read(&sized.write()).unwrap(), 1.0).design, sized);
+    }
+}
+
+#[test]
+fn the_run_finds_an_slo_that_no_arithmetic_sees() {
+    let result = Sizing::new(&shop(&[("rate =", "p99 = '5ms', rate =")])).finish();
+    assert!(!result.holds() && result.headline().contains("p99 of show ≤ 5 ms"));
+}
+
+#[test]
+fn more_instances_warn_of_their_pools() {
+    let edits = [
+        ("\"service\"", "\"service\", pool = 50"),
+        ("\"database\"", "\"database\", connections = 100"),
+    ];
+    assert!(size(&shop(&edits), 1.0).rows[4].lines.concat().contains("accepts only 100"));
+}
+
+#[test]
+fn a_request_from_afar_needs_no_thread_on_its_way() {
+    let edits = [
+        ("rate =", "region = 'eu', rate ="),
+        ("work 3ms", "work 100us"),
+        ("[flows]", "[run]\nregions = ['us', 'eu']\n[flows]"),
+    ];
+    let result = Sizing::new(&shop(&edits)).finish();
+    assert!(result.holds() && !result.scope.contains("twice"), "{result:?}");
+}
+
+#[test]
+fn replicas_can_lose_one_of_them() {
+    let db = |edits: &[(&str, &str)]| size(&shop(edits), 1.0).design.parts.remove(4);
+    let readers = db(&[REPLICATED]);
+    assert!(
+        readers.get(Setting::Replicas) * readers.cores() > 8,
+        "4,000 reads of 2 ms: {readers:?}"
+    );
+    assert_eq!(
+        db(&[QUEUED, REPLICATED, ("replicas", "sync = 'quorum', replicas")]).get(Setting::Replicas),
+        2
+    );
+}
