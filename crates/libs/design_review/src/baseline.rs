@@ -2,6 +2,7 @@
 
 use crate::report::Resource;
 use crate::schedule::Trials;
+use crate::trial::HEAVY_SECONDS;
 use crate::trial::{Counts, Observation, Usage, WARM_UP};
 use design::{Design, Goals, Setting};
 use design_sim::verdict::SEEDS;
@@ -19,8 +20,6 @@ const WINDOW_MAX: f64 = 700.0;
 pub const SATURATED: f64 = 0.97;
 /// The seconds of a run that decides whether a busy design keeps up.
 const SOAK: u32 = 40;
-/// The most seconds of a heavy design that a trial runs. They are too few for a fault.
-pub const HEAVY_SECONDS: u32 = 2;
 
 pub struct Baseline {
     /// The system alone: no faults, no goals and no task.

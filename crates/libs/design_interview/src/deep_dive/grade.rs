@@ -34,6 +34,13 @@ impl FullSize {
         self.run.holds() && self.ratio.is_none_or(|ratio| ratio <= COST_BAND)
     }
 
+    /// Up to twice the band earns half the points.
+    fn mark(&self, label: &str, finding: String, most: u8) -> Mark {
+        let all = mark(label, finding, self.is_good(), most);
+        let is_near = self.ratio.is_some_and(|ratio| ratio <= 2.0 * COST_BAND);
+        Mark { points: all.points.max(if is_near { most / 2 } else { 0 }), ..all }
+    }
+
     pub fn finding(&self) -> String {
         self.run.headline()
             + &self
@@ -69,7 +76,7 @@ async fn slos(subject: &Subject, question: Option<&OwnQuestion>, most: u8) -> Ma
     let label = question.map_or("Launch day", |question| &question.title);
     if question.is_some_and(OwnQuestion::is_load) {
         let full = FullSize::of(subject).await;
-        return mark(label, full.finding(), full.is_good(), most);
+        return full.mark(label, full.finding(), most);
     }
     let verdict = subject.under(question).verdict().await;
     let mut judged =
@@ -95,7 +102,6 @@ async fn slos(subject: &Subject, question: Option<&OwnQuestion>, most: u8) -> Ma
     )
 }
 
-/// Twice the band still earns a point.
 async fn cost(subject: &Subject, most: u8) -> Mark {
     let full = FullSize::of(subject).await;
     let Some((ratio, price)) = full.ratio.zip(full.run.sheet.price()) else {
@@ -106,13 +112,7 @@ async fn cost(subject: &Subject, most: u8) -> Mark {
             most,
         );
     };
-    let all = mark(
-        "Cost",
-        format!("${} a month, {}", count(price), loads::cost_words(ratio)),
-        full.is_good(),
-        most,
-    );
-    Mark { points: all.points.max((ratio <= 2.0 * COST_BAND).into()), ..all }
+    full.mark("Cost", format!("${} a month, {}", count(price), loads::cost_words(ratio)), most)
 }
 
 /// A single weak component still earns a point.

@@ -12,3 +12,6 @@ pub use early_stop::{EarlyStop, WARM_UP};
 pub use judgement::{Explanation, JudgedSlo, Judgement};
 pub use observation::{Counts, Observation, Second, Usage, Violation};
 pub use runner::{Method, Runner, Trial};
+
+/// The most seconds of a heavy design that a trial runs. They are too few for a fault.
+pub const HEAVY_SECONDS: u32 = 2;

@@ -1,9 +1,9 @@
 //! Runs trials.
 
+use super::HEAVY_SECONDS;
 use super::early_stop::{EarlyStop, WARM_UP};
 use super::observation::{Counts, Observation, Second};
 use super::{judgement, usage, violation};
-use crate::baseline::HEAVY_SECONDS;
 use crate::report::Resource;
 use design::{Design, Effect, Kind};
 use design_sim::engine::{Engine, SLICE, State};

@@ -261,7 +261,11 @@ impl Engine<'_> {
             self.fill_result(id, fill, data);
         }
         let call = &mut self.system.calls[id];
-        let is_fatal = outcome.is_failure() && !op.options.is_optional;
+        // Under a quota, a limiter service's refusal is its answer, and no outage to fail open on.
+        let is_denied = outcome == Outcome::Limited
+            && op.action.stages().is_some()
+            && self.plan.sources.iter().any(|source| source.quota.is_some());
+        let is_fatal = outcome.is_failure() && !op.options.is_optional || is_denied;
         if is_fatal || outcome == Outcome::Taken {
             call.outcome = call.outcome.max(outcome);
         } else if outcome == Outcome::Miss && matches!(op.action, Action::Count(_)) {

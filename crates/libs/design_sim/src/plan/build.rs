@@ -3,7 +3,6 @@
 use super::{
     Action, DRAIN, DataId, DataSets, LINKS, OpId, PartId, Plan, Popularity, QUERIES, Table, nanos,
 };
-use crate::system::events::OVERRUN;
 use design::{
     DataSet, Design, HEAVY_EVENTS_A_SECOND, HEAVY_RUN_EVENTS_MAX, Keys, RateLimit, Share,
 };
@@ -39,17 +38,6 @@ impl Plan {
     /// The seconds to which a heavy run must be cut, if it is longer.
     pub fn too_long(&self) -> Option<u64> {
         self.heavy_seconds.filter(|seconds| self.last_request > nanos(Span::secs(*seconds)))
-    }
-
-    /// The limit for which a run was stopped.
-    pub fn overrun(&self) -> String {
-        match (self.too_long(), self.heavy_seconds) {
-            (Some(seconds), _) => format!(
-                "it needs more than 30 million events. Write seconds = {seconds} in [run], or lower the rates"
-            ),
-            (_, Some(_)) => OVERRUN.replace("a million events a second", "90 million events"),
-            _ => OVERRUN.to_owned(),
-        }
     }
 
     fn build(

@@ -105,3 +105,17 @@ fn a_quota_needs_keys_and_is_written_as_it_was_read() {
     let keyless = design::Design::read(&edited(&api(OPEN), "reads = 'user', ", ""));
     assert!(keyless.unwrap_err().message.contains("a number of “keys”"));
 }
+
+#[test]
+fn an_optional_call_obeys_the_refusal_of_a_limiter_service() {
+    let text = api("call api.check optional")
+        .replace("api.go =", &format!("api.check = ['{CLOSED}']\napi.go ="));
+    let played = play(&under(&text, "kill counts at 5s for 5s"));
+    assert_eq!((played.availability(), played.overrun()), (1.0, 0.0));
+}
+
+#[test]
+fn a_task_refuses_a_limit_behind_what_it_protects() {
+    let late = design(&api(&format!("read user from db', '{OPEN}")));
+    assert!(foul(&late, &design(&api(OPEN))).unwrap().contains("must come before"));
+}

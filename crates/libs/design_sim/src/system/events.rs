@@ -193,6 +193,19 @@ pub enum Fact {
 /// The reason why a run stops early.
 pub const OVERRUN: &str = "it needs more than a million events a second, 200,000 open calls, 2 million redeliveries, or 250 MB of memory";
 
+impl crate::plan::Plan {
+    /// The limit for which a run was stopped.
+    pub fn overrun(&self) -> String {
+        match (self.too_long(), self.heavy_seconds) {
+            (Some(seconds), _) => format!(
+                "it needs more than 30 million events. Write seconds = {seconds} in [run], or lower the rates"
+            ),
+            (_, Some(_)) => OVERRUN.replace("a million events a second", "90 million events"),
+            _ => OVERRUN.to_owned(),
+        }
+    }
+}
+
 /// The reason why a run has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {

@@ -15,7 +15,8 @@ use crate::system::observer::Anomalies;
 use design::edit::task::{frees_retries, frees_timeout, new_part};
 use design::values::setting_text;
 use design::{
-    Arrivals, Counter, Design, Flow, Goals, Kind, Need, Part, Setting, Spread, Step, Verb, Victim,
+    Address, Arrivals, Counter, Design, Flow, Goals, Kind, Need, Part, Setting, Spread, Step, Verb,
+    Victim,
 };
 use number_words::counted;
 
@@ -91,6 +92,11 @@ pub fn foul(solution: &Design, task: &Design) -> Option<String> {
         .or_else(|| takes_foul(solution, task))
         .or_else(|| connections_foul(solution, task))
         .or_else(|| limit_foul(solution, task))
+        .or_else(|| {
+            solution.flows.iter().find_map(|flow| {
+                late_limit(solution, flow.quota.and(flow.to.as_ref())?, flow, &mut None)
+            })
+        })
         .or_else(|| path_foul(solution, task))
         .or_else(|| faults::moved(solution, task))
 }
@@ -228,6 +234,28 @@ fn limit_foul(solution: &Design, task: &Design) -> Option<String> {
     Some(format!(
         "In this task, instances share no count for free. {advice} in a cache or database (“in”), or in each instance (“local”)."
     ))
+}
+
+/// A quota protects a flow's data, so no limit comes after or beside a step that has `used` it.
+fn late_limit<'a>(
+    design: &'a Design,
+    address: &Address,
+    flow: &Flow,
+    used: &mut Option<&'a Step>,
+) -> Option<String> {
+    let endpoint = design.endpoints.iter().find(|endpoint| endpoint.address == *address)?;
+    endpoint.stages.iter().find_map(|stage| {
+        *used = used
+            .or(stage.iter().find(|step| flow.data().any(|data| step.verb.data() == Some(data))));
+        stage.iter().find_map(|step| match &step.verb {
+            Verb::Limit { .. } => Some(format!(
+                "The rate limit must come before “{}”, which it protects.",
+                (*used)?.verb
+            )),
+            Verb::Call { to, .. } => late_limit(design, to, flow, used),
+            _ => None,
+        })
+    })
 }
 
 /// Work is as irregular as the task has it.
