@@ -230,6 +230,10 @@ mod tests {
             both_ways(&[("rate = 10,", "rate = 20,")]),
             ["create: rate = 20", "create: rate = 10"]
         );
+        assert_eq!(
+            both_ways(&[("rate = 10,", "rate = 10, retries = 1, backoff = '1s to 20s',")])[0],
+            "create: retries = 1 · create: backoff = 1s to 20s"
+        );
     }
 
     #[test]

@@ -315,7 +315,12 @@ pub fn label(design: &Design, goal: Goal, bound: f64) -> String {
             duration(bound / 1e3)
         ),
         Goal::Lag => format!("Consumer lag ≤ {}", duration(bound / 1e3)),
-        Goal::Recovers => format!("Time to recover ≤ {} s", plain(bound / 1e3)),
+        Goal::Recovers => {
+            let goals = design.run.goals;
+            let each = if goals.recovers_each { " after each fault" } else { "" };
+            let level = goals.recovers_p90.map(|most| format!(", to a p90 of {}", seconds(most)));
+            format!("Time to recover ≤ {} s{each}{}", plain(bound / 1e3), level.unwrap_or_default())
+        }
         Goal::Stale if bound > 0.0 => format!("At most {} stale reads", count(bound as u64)),
         Goal::Stale => "No stale reads".into(),
         Goal::OwnStale if bound > 0.0 => {

@@ -88,7 +88,7 @@ pub const FLOW: [&str; 28] = [
 ];
 pub const RUN: [&str; 7] =
     ["seconds", "network", "regions", "distance", "faults", "goals", "ignore"];
-pub const GOALS: [&str; 16] = [
+pub const GOALS: [&str; 18] = [
     "answered",
     "failed",
     "lost",
@@ -104,6 +104,8 @@ pub const GOALS: [&str; 16] = [
     "cost",
     "traffic",
     "recovers",
+    "recovers-each",
+    "recovers-p90",
     "over-quota",
 ];
 

@@ -419,6 +419,8 @@ part.set(setting, value.map_err(|mistake| mistake.and(meaning))?);
                 "throttled" => goals.throttled = Some(field.read(read_count)?),
                 "traffic" => goals.traffic = Some(field.read(read_dollars)?),
                 "recovers" => goals.recovers = Some(field.read(read_time)?),
+                "recovers-each" => goals.recovers_each = field.read(read_switch)?,
+                "recovers-p90" => goals.recovers_p90 = Some(field.read(read_time)?),
                 "lag" => goals.lag = Some(field.read(read_time)?),
                 _ => goals.cost = Some(field.read(read_dollars)?),
             }

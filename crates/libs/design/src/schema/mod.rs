@@ -383,6 +383,10 @@ pub struct Goals {
     pub lag: Option<Span>,
     /// The longest time from the end of the last fault until the system is well for good.
     pub recovers: Option<Span>,
+    /// Whether that bound holds after each fault.
+    pub recovers_each: bool,
+    /// The p90 latency above which a system has not recovered.
+    pub recovers_p90: Option<Span>,
     /// Dollars a month for the parts, and for the bytes that they send.
     pub cost: Option<u32>,
     pub traffic: Option<u32>,

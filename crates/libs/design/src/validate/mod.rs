@@ -415,6 +415,10 @@ impl Design {
         let is_share = run.goals.answered <= Some(Share::ALL);
         place.demand("answered", is_share, "“answered” is at most 100%.")?;
         place.time("recovers", run.goals.recovers)?;
+        place.time("recovers-p90", run.goals.recovers_p90)?;
+        let is_refined = run.goals.recovers_each || run.goals.recovers_p90.is_some();
+        let rule = "“recovers-each” and “recovers-p90” need “recovers”.";
+        place.demand("goals", run.goals.recovers.is_some() || !is_refined, rule)?;
         for name in &run.ignored {
             self.known_data(name).map_err(|why| place.flaw("ignore", why))?;
         }

@@ -197,6 +197,8 @@ fn run_lines(run: &Run) -> Vec<String> {
             ("over-quota", goals.over_quota.map(|share| string(&share_text(share)))),
             ("lag", goals.lag.map(time)),
             ("recovers", goals.recovers.map(time)),
+            ("recovers-each", switch(goals.recovers_each)),
+            ("recovers-p90", goals.recovers_p90.map(time)),
             ("cost", goals.cost.map(count)),
             ("traffic", goals.traffic.map(count)),
         ];

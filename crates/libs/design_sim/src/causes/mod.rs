@@ -13,9 +13,11 @@ pub(crate) mod scene;
 
 pub use outage::outage;
 
+use crate::case::{SECOND, clock};
 use crate::engine::State;
 use crate::gauges::bottleneck::{Bottleneck, Cause};
 use crate::gauges::incidents::Incident;
+use crate::gauges::recovery::Ailment;
 use crate::gauges::{Tally, cost};
 use crate::goals::{self, Goal};
 use crate::plan::{OpId, PartId, nanos};
@@ -191,16 +193,21 @@ impl Case<'_> {
         let (model, state) = (self.model, self.state);
         let flow =
             scene.map(|scene| (scene.trace.flow, &self.total.flows[usize::from(scene.trace.flow)]));
+        let recovery = &state.gauges.0.recovery;
+        let ailment = (goal == Goal::Recovers).then_some(recovery.ailment);
         let p99 = flow
             .and_then(|(_, tally)| tally.latencies.percentile(99))
-            .filter(|_| matches!(goal, Goal::P99(_)));
+            .filter(|_| matches!(goal, Goal::P99(_)) || ailment == Some(Ailment::Latency));
         let headline = match (goal, flow, p99) {
             (Goal::Recovers, ..) => match goals::recovery(model, state) {
                 None => "The system did not recover".into(),
-                Some(_) if state.gauges.0.recovery.is_unwell => {
-                    "The system has not recovered yet".into()
+                Some(_) if recovery.is_unwell => "The system has not recovered yet".into(),
+                Some(_) => {
+                    let fault = recovery.slowest.map(|slowest| {
+                        [" from the fault at ", &clock((slowest.fault_at / SECOND) as u32)].concat()
+                    });
+                    ["The system recovered too late", &fault.unwrap_or_default()].concat()
                 }
-                Some(_) => "The system recovered too late".into(),
             },
             (Goal::Lag, ..) => match goals::lag(model, state, self.total) {
                 0 => return None,
@@ -233,7 +240,11 @@ impl Case<'_> {
         });
         let reason = reason
             .or_else(|| self.oldest_job().filter(|_| matches!(goal, Goal::Lag | Goal::Recovers)));
-        let reason = reason.unwrap_or((None, "Requests or their jobs did not end in time.".into()));
+        let otherwise = match ailment {
+            Some(Ailment::Disconnection) => "Clients waited too long before they reconnected.",
+            _ => "Requests or their jobs did not end in time.",
+        };
+        let reason = reason.unwrap_or((None, otherwise.into()));
         Some((headline, reason, Vec::from_iter(scene.map(|scene| scene.trace.clone()))))
     }
 

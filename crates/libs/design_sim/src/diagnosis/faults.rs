@@ -27,14 +27,14 @@ pub fn each(shortlist: &mut Shortlist<'_>) {
         .last_unwell
         .filter(|_| shortlist.goal == Goal::Recovers)
         .map_or(0, |(_, from)| from);
+    let slowest = gauges.recovery.slowest.filter(|_| shortlist.goal == Goal::Recovers);
+    let until = slowest.map_or(shortlist.plan.last_request, |slowest| slowest.until);
     let harm = |from: u64, to: u64| {
         let samples =
             gauges.timeline.samples.iter().filter(|sample| (from..to).contains(&sample.end));
         samples.map(|sample| quantity.of(sample).max(0.0)).sum::<f64>()
     };
-    for fault in
-        design.run.faults.iter().filter(|fault| nanos(fault.at) < shortlist.plan.last_request)
-    {
+    for fault in design.run.faults.iter().filter(|fault| nanos(fault.at) < until) {
         let (at, mut struck) = (
             nanos(fault.at),
             (0..).zip(&design.parts).filter(|(_, part)| fault.victim.includes(part)).peekable(),

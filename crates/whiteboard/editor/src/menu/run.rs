@@ -108,13 +108,17 @@ fn goals(form: &mut Form, goals: Goals) {
         });
     }
     let recovers = (goals.recovers.map(Span::as_micros), 30 * SECOND, PAUSE);
-    form.option(
-        ("Time to recover", "The time it may take after the last fault."),
-        recovers,
-        |edit, it| {
-            edit.design.run.goals.recovers = it.map(Span::micros);
-        },
-    );
+    let help = match goals.recovers_each {
+        true => "The time it may take after each fault.",
+        false => "The time it may take after the last fault.",
+    };
+    form.option(("Time to recover", help), recovers, |edit, it| {
+        let goals = &mut edit.design.run.goals;
+        goals.recovers = it.map(Span::micros);
+        if it.is_none() {
+            (goals.recovers_each, goals.recovers_p90) = (false, None);
+        }
+    });
     let lag = (goals.lag.map(Span::as_micros), 5 * SECOND, TIME);
     form.option(("Consumer lag", "The longest time that a job may wait."), lag, |edit, it| {
         edit.design.run.goals.lag = it.map(Span::micros);
