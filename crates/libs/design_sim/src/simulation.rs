@@ -215,6 +215,17 @@ impl Simulation {
             _ => outcome.word(),
         }
     }
+
+    /// What a part is. A gateway for only the operator's own programs holds no WebSockets of users.
+    pub fn part_label(&self, part: PartId) -> &'static str {
+        let mut online = self.design.flows.iter().filter(|flow| flow.receives.is_some()).peekable();
+        match self.plan.site(part).kind {
+            Kind::Gateway if online.peek().is_some() && online.all(|flow| flow.is_internal) => {
+                "internal network"
+            }
+            kind => kind_label(kind),
+        }
+    }
 }
 
 /// A kind as people read it. A file has [`Kind::name`].

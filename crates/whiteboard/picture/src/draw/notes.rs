@@ -8,7 +8,7 @@ use crate::symptoms::Symptom;
 use design::{Kind, Share};
 use design_sim::gauges::bottleneck::Cause;
 use design_sim::plan::{Action, FlowId, Plan};
-use design_sim::simulation::{client, kind_label};
+use design_sim::simulation::client;
 use design_sim::system::call::Outcome;
 use design_sim::system::controls::Duty;
 use design_sim::system::trace::Trace;
@@ -200,14 +200,20 @@ fn description(reading: &Reading, group: &Group) -> Vec<String> {
         && !site.kind.is_managed()
         && !is_cdn(plan, group.part)
     {
-        titles.push(kind_label(site.kind).to_owned());
+        titles.push(reading.model.part_label(group.part).to_owned());
     }
     if reading.is_structure && !site.kind.is_managed() {
         let marks = structure(&reading.model, group.part);
         // Where both do not fit, the shape says what it is.
         let whole =
             titles.iter().flat_map(|title| marks.iter().take(1).map(|mark| both(title, mark)));
-        return [whole.collect(), marks, titles, vec![kind_label(site.kind).to_owned()]].concat();
+        return [
+            whole.collect(),
+            marks,
+            titles,
+            vec![reading.model.part_label(group.part).to_owned()],
+        ]
+        .concat();
     }
     let pooled = (site.pool > 0).then(|| format!("{size} · pool {}", site.pool));
 

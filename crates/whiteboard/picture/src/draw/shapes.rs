@@ -91,17 +91,20 @@ fn fleet(outline: &'static str, group: &Group, area: Rect, colour: Colour) -> Ta
         .children((0..shown).filter(|_| shown > 1).map(machine))
 }
 
-/// One person, or a crowd for users who stay online. A connected user has the colour of the gateway.
+/// One person or server, or a crowd for users who stay online. A connected user has the colour of the gateway.
 pub fn clients(reading: &Reading, flow: FlowId, area: Rect) -> Tag {
     let (plan, crowd) = (&reading.model.plan, reading.snapshot.crowds[usize::from(flow)]);
+    let is_program = reading.model.design.flows[usize::from(flow)].is_internal;
+    let client = if is_program { Icon::Server } else { Icon::Client };
     if plan.source(flow).sessions.is_none() || plan.is_manual {
-        return icon(Icon::Client, area.centre(), area.height * 0.92).fill(Fill::Outline).draw();
+        return icon(client, area.centre(), area.height * 0.92).fill(Fill::Outline).draw();
     }
     let lacking = share(crowd.disconnected(), crowd.online.max(1)) * (CROWD * CROWD) as f64;
     let lacking = if lacking > 0.0 { lacking.round().max(1.0) as usize } else { 0 };
     tag!(g, class: "wb-crowd").children((0..CROWD * CROWD).map(|nth| {
         let cell = area.row(nth / CROWD, CROWD, 0.0).column(nth % CROWD, CROWD, 0.0);
-        let user = icon(Icon::Client, cell.centre(), cell.height).fill(Fill::Outline);
+        let user = icon(client, cell.centre(), cell.height * if is_program { 0.85 } else { 1.0 })
+            .fill(Fill::Outline);
         match gateway(plan, plan.source(flow)) {
             Some(_) if nth < lacking => user.colour(Colour::Lost),
             Some(part) => user.fill(Fill::Solid).colour(reading.colour(part)),
