@@ -88,7 +88,7 @@ test("settings and faults reach the run, a chart leads back, a link replays, and
 
   const early = { position: { x: 60, y: 40 } };
   await page.locator(".wb-seek").hover(early);
-  assert.match(await page.locator(".own-values").innerText(), /^0:0\d\s+throughput\s+[1-9]/);
+  assert.match(await page.locator(".wb-values").innerText(), /^0:0\d\s+throughput\s+[1-9]/);
   await page.locator(".wb-seek").click(early);
   await page.locator(".wb-board > svg", { hasNotText: "dead" }).waitFor();
   await onBoard(page, "db,").press("ArrowDown");

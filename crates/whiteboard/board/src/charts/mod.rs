@@ -8,6 +8,7 @@ use design_sim::case::{SECOND, clock};
 use past::RECENT;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
+use whiteboard_picture::draw::readout::{instant, values};
 use whiteboard_picture::draw::size::Measured;
 use whiteboard_picture::draw::stage::Shared;
 use whiteboard_picture::draw::strips::{self, Strips};
@@ -113,10 +114,6 @@ impl Component for Charts {
     }
 }
 
-fn instant(axis: Scale, x: f64) -> u64 {
-    (axis.from + (x - axis.start) / (axis.end - axis.start) * (axis.to - axis.from)) as u64
-}
-
 fn ticks(all: &Strips, axis: Scale, y: f64) -> Tag {
     let fitting = ((axis.end - axis.start) / 60.0).clamp(2.0, 8.0) as u64;
     let step =
@@ -126,25 +123,4 @@ fn ticks(all: &Strips, axis: Scale, y: f64) -> Tag {
         instants
             .map(|at| label(Place::new(axis.at(at as f64), y), clock((at / SECOND) as u32)).note()),
     )
-}
-
-/// A line at an instant, with the value of each chart and the changes that are near.
-fn values(all: &Strips, axis: Scale, at: u64) -> Tag {
-    let x = axis.at(at as f64);
-    let lines = all.rows.iter().flat_map(|row| {
-        row.lines.iter().map(|line| {
-            let sample = line.timeline.at(at);
-            let value =
-                line.quantity.write(sample.map_or(f64::NAN, |sample| line.quantity.of(sample)));
-            tag!(p)
-                .text(line.quantity.name())
-                .child(tag!(b, class: row.colour(line).class()).text(value))
-        })
-    });
-    let near = all.marks.iter().filter(|(at, ..)| (axis.at(*at as f64) - x).abs() < 8.0);
-    let card = tag!(div)
-        .child(tag!(b).text(clock((at / SECOND) as u32)))
-        .children(lines)
-        .children(near.take(2).map(|(.., words)| tag!(p).child(tag!(b).text(words.clone()))));
-    tag!(div, class: "own-values", style: format!("left:{}px", length(x)), "data-left": x + 190.0 > axis.end).child(card)
 }

@@ -27,11 +27,12 @@ use whiteboard_picture::draw::size::Measured;
 use whiteboard_player::controls::{Frames, listen_to_space};
 use yew::prelude::*;
 
-const STYLES: [&str; 5] = [
+const STYLES: [&str; 6] = [
     whiteboard_editor::STYLE,
     surface::STYLE,
     dialog::STYLE,
     traces::STYLE,
+    whiteboard_picture::draw::readout::STYLE,
     include_str!("../style.css"),
 ];
 const NOTICE_MS: u32 = 4_000;

@@ -7,6 +7,7 @@ mod messages;
 mod nodes;
 pub mod notes;
 pub mod reading;
+pub mod readout;
 mod regions;
 mod roles;
 pub mod shapes;

@@ -48,6 +48,8 @@ pub struct Row {
     pub colour: Colour,
     /// What stands before the top of its scale, until the lines come near.
     pub note: String,
+    /// What stands at the start of its lines.
+    pub caption: String,
 }
 
 pub struct Line {
@@ -66,7 +68,14 @@ impl Strips {
 
 impl Row {
     pub fn new(title: String, lines: Vec<Line>) -> Row {
-        Row { title, lines, goal: None, colour: Colour::Ink, note: String::new() }
+        Row {
+            title,
+            lines,
+            goal: None,
+            colour: Colour::Ink,
+            note: String::new(),
+            caption: String::new(),
+        }
     }
 
     /// The chart of one quantity, in the colour of its part. Machines come with the goal of their autoscaler.
@@ -217,6 +226,7 @@ fn strip(all: &Strips, row: &Row, x: Scale, area: Rect, canvas: Canvas) -> Tag {
         )
         .child(drawn)
         .child(figures(row, all.now, Rect::new(left, 0.0, x.start - left - 4.0, area.height), canvas))
+.maybe((!row.caption.is_empty()).then(|| label(Place::new(x.start + 3.0, 8.0), row.caption.clone()).note().start().halo()))
         .children(line_names(row, all.end, x, y))
         .maybe((top > 0.0).then(|| label(Place::new(x.end - 3.0, 8.0), scale).note().end().halo()))
 }
