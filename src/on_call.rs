@@ -6,7 +6,6 @@ use crate::shell::progress::{self, Progress};
 use crate::shell::route::{Route, TASK};
 use crate::shell::{browser, styles};
 use crate::ways::place::Place;
-use kernel::Fingerprint;
 use kernel::link::document::Document;
 use lab_kit::guide::Assignment;
 use lab_kit::view::lazy::Draw;
@@ -35,6 +34,7 @@ fn draw((): ()) -> Html {
     let host = Host {
         masthead: |tools| titled(Some(("On call", route(""))), tools),
         show_address: |address| browser::replace_fragment(&route(address).write()),
+        push_address: |address| browser::push_fragment(&route(address).write()),
         link: |address| crate::share::address(&route(address)),
         lab_link: |slug| {
             labs::listed(slug)
@@ -74,8 +74,8 @@ pub fn keep_solution(task: u64, design: u64) {
     }
 }
 
-fn solution(task: &str) -> Option<String> {
-    let packed = browser::stored(&solution_key(Fingerprint::of(&document::pack(task))))?;
+fn solution(task: u64) -> Option<String> {
+    let packed = browser::stored(&solution_key(task))?;
     document::unpack(&packed).ok()
 }
 

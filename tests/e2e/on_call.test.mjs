@@ -58,11 +58,47 @@ test("an incident is lost, won by going back, diagnosed, and explained", async (
   await page.getByText(/Bad deploy.*The cause: Retry storm/).waitFor();
   await page.getByText(/Restart auth\. It blocked you for 23 s/).waitFor();
   await page.getByText(/to 1\. Without it, the SLOs are missed: the system does not recover/).waitFor();
+  await page.goBack();
+  await title(page, "The incident is mitigated");
+  await page.getByText(/Bad deploy.*The cause: Retry storm/).waitFor();
+  await page.goForward();
+  await title(page, "Postmortem");
   await page.goto(`${site}#/interview`);
   await page.getByRole("link", { name: /Outage: No payment.*Solved/ }).click();
   await page.getByText("Day 8, 1 of 3. Next: Most logins fail").waitFor();
   assert.deepEqual(complaints, []);
   await close();
+});
+
+test("a player who escalates first keeps working, and the link replays that", async () => {
+  const { page, complaints } = await newTab();
+  await page.goto(`${site}#/lab/on-call/slack-2021`);
+  await press(page, "Inspect network");
+  await press(page, "Escalate to the owner of network");
+  await page.getByText("The owner replies at 5:50").waitFor();
+  await press(page, "Inspect web");
+  await press(page, /autoscaler.* off|off .*autoscaler/);
+  await press(page, "Skip to the end");
+  await title(page, "The incident is mitigated");
+  await page.waitForURL(/do=network.escalate:280,web.autoscaler-off:\d+&background=1&at=490/);
+  await page.reload();
+  await title(page, "The incident is mitigated");
+  assert.equal(await page.getByRole("alert").count(), 0);
+  assert.deepEqual(complaints, []);
+});
+
+test("the charts span the time so far, and show their values to a mouse and to the keys", async () => {
+  const { page, complaints } = await newTab();
+  const values = (hasText) => page.locator(".wb-values", { hasText });
+  await page.goto(`${site}#/lab/on-call/dynamodb-2015`);
+  await page.locator("#app main:not([data-working]) .wb-seek").hover();
+  await values(/^0:1[67].*error rate0\s%/).waitFor();
+  await page.mouse.move(0, 0);
+  await values("").waitFor({ state: "detached" });
+  await page.getByRole("region", { name: "Charts" }).press("ArrowLeft");
+  await values(/^0:29.*error rate100\s%/).waitFor();
+  await assertAccessible(page);
+  assert.deepEqual(complaints, []);
 });
 
 test("a copied link opens its shift through the static page, on a phone", async () => {

@@ -75,6 +75,19 @@ test("stored designs, interviews and solutions of outages open whole", async () 
   assert.deepEqual(complaints, []);
 });
 
+test("a stored solution of an outage meets its own SLOs, and misses the stricter ones", async () => {
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
+  await page.goto(`${site}#/teach`);
+  await page.evaluate((storage) => Object.assign(localStorage, storage), STORAGE);
+  for (const [button, verdict] of [["Open your design", "✓ Yes."], ["Judge it again", /✕ No\..*after each fault/s]]) {
+    await loadAnew(page, site, "#/lab/on-call/dynamodb-2015?act=3");
+    await press(page, button);
+    await press(page, "Run and judge");
+    await see(page, verdict);
+  }
+  assert.deepEqual(complaints, []);
+});
+
 test("links of an interview, an incident and a finding show their figures", async () => {
   const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   await page.goto(site + ADDRESSES.interview);

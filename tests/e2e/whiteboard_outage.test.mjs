@@ -45,6 +45,7 @@ test("a design that was fixed on the whiteboard prevents its outage, and a shipp
   await until(async () => `${await solutions(page)}` !== stored);
   await press(page, "My designs");
   await page.locator(".library").getByText("Earlier solution").waitFor();
+  await page.locator(".library").getByText("Prevent the outage: Square").first().waitFor();
   await page.keyboard.press("Escape");
   await press(page, "Back to the outage");
   await page.locator("#app").getByRole("heading", { name: /prevented/i }).first().waitFor();

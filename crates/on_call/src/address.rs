@@ -2,6 +2,8 @@
 //!
 //! A team's own case has no key, and `design=` carries its file. The version stands first and the fingerprint last,
 //! so a link that was cut short shows it. A link with neither is of version 1.
+//!
+//! Only with `background=1` may a move begin during an escalation, since released links rely on its waiting.
 
 use super::cases::{CASES, Shipped};
 use design_sim::case::{CAUSES, Case, Cause, Move};
@@ -66,6 +68,7 @@ impl Address {
         };
         let made_by = value("v").map(str::parse).transpose();
         let fingerprint = value("fp").map(|digits| u16::from_str_radix(digits, 16)).transpose();
+        let moves = case.read_moves(value("do").unwrap_or_default())?;
         Ok(Some(Address {
             made_by: made_by.map_err(|_| "“v” in this link must be a whole number.")?,
             fingerprint: fingerprint
@@ -73,7 +76,7 @@ impl Address {
             shipped,
             packed: packed.to_owned(),
             seed: number("seed", 1)?,
-            moves: case.read_moves(value("do").unwrap_or_default())?,
+            moves: if number("background", 0)? == 0 { case.one_by_one(moves) } else { moves },
             at: number("at", case.alert.into())?.min(case.seconds().into()) as u32,
             act: match number("act", 1)? {
                 2 => Act::Review,
@@ -123,9 +126,11 @@ impl Address {
     #[cfg(any(test, feature = "view"))]
     pub fn write(&self, state: Option<u64>) -> String {
         let state = state.filter(|_| self.has_begun());
+        let overlaps = self.case.one_by_one(self.moves.iter().copied()) != self.moves;
         let parts = [
             state.map(|_| format!("v={}", self.version())),
             (!self.moves.is_empty()).then(|| format!("do={}", self.case.write_moves(&self.moves))),
+            overlaps.then(|| "background=1".to_owned()),
             (self.at != self.case.alert).then(|| format!("at={}", self.at)),
             (self.seed != 1).then(|| format!("seed={}", self.seed)),
             (self.act != Act::Stop).then(|| format!("act={}", self.act as u8 + 1)),

@@ -36,8 +36,8 @@ pub static CASES: [Shipped; 8] = [
 ];
 
 /// The digest of each third act's task. It stands apart from [`CASES`], so that the whiteboard loads no case.
-/// When a task changes, add a line: its earlier links lead back too.
-const TASKS: &[(u64, &str)] = &[
+/// When a task changes, add a line: its earlier links lead back too, and its stored solutions open.
+pub(super) const TASKS: &[(u64, &str)] = &[
     (0x8410_a644_0464_65a3, "square-2017"),
     (0xe24b_d9ce_882a_b5f4, "slack-2022"),
     (0x4e68_fe56_a92a_f7de, "stack-exchange-2016"),
@@ -54,6 +54,14 @@ const TASKS: &[(u64, &str)] = &[
     (0x032c_bbc0_6793_b5ba, "dynamodb-2015"),
     (0x8060_7798_487f_ec4c, "canva-2024"),
     (0x5971_0af8_30be_b7a2, "slack-2021"),
+    (0xb508_73f3_a2a4_e14e, "square-2017"),
+    (0xd51e_cdeb_d43b_d19f, "slack-2022"),
+    (0x26b1_db41_6a28_1bb4, "stack-exchange-2016"),
+    (0x4f51_0268_f6c5_8b27, "twilio-2013"),
+    (0x5a5c_0bb5_bba2_efec, "circleci-2015"),
+    (0x210f_021d_768a_21b8, "dynamodb-2015"),
+    (0xb704_0c2c_8ca5_7fd0, "canva-2024"),
+    (0xe673_bb04_2084_2898, "slack-2021"),
 ];
 
 /// The key of the case whose third act begins with the text of this digest.

@@ -14,6 +14,8 @@ mod metrics;
 mod prevent;
 mod replay;
 mod report;
+#[cfg(any(test, feature = "view"))]
+mod solved;
 #[cfg(test)]
 mod tests;
 #[cfg(test)]

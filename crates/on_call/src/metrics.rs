@@ -1,7 +1,7 @@
 //! What monitoring measures: the pager's charts, those of each kind of component, and the alert.
 
 use design::Kind;
-use design_sim::case::{SECOND, Shift, Stop};
+use design_sim::case::{Case, SECOND, Shift, Stop};
 use design_sim::gauges::timeline::Quantity::{self, *};
 use design_sim::plan::Plan;
 use design_sim::system::events::Wrong;
@@ -38,6 +38,12 @@ pub fn of_stop(plan: &Plan, stop: Stop) -> Vec<Quantity> {
         Kind::Outside | Kind::Blobs => &[InFlight(id)],
     };
     [&[Calls(id), CallErrors(id), Latency(id)], saturation].concat()
+}
+
+/// Where the charts of an incident end: a little after the playhead, so that the past fills them.
+pub fn axis_end(case: &Case, playhead: u64) -> u64 {
+    let elapsed = playhead.max(u64::from(case.alert.max(10)) * SECOND);
+    (elapsed + elapsed / 7).min(case.model.plan.last_request)
 }
 
 /// The mean of the samples so far that lie within a time.
@@ -84,6 +90,15 @@ mod tests {
     use super::*;
     use crate::tests::cases;
     use whiteboard_player::Playback;
+
+    #[test]
+    fn the_past_fills_the_charts_from_the_alert_to_the_end() {
+        for (key, case) in cases() {
+            for now in (case.alert..=case.seconds()).map(|second| u64::from(second) * SECOND) {
+                assert!((now..now * 6 / 5).contains(&axis_end(&case, now)), "{key} at {now}");
+            }
+        }
+    }
 
     #[test]
     fn each_cause_shows_in_a_chart_of_a_component_by_the_alert() {

@@ -5,6 +5,9 @@ use super::{CASES, replay};
 use design::Design;
 use design_sim::case::review::Review;
 use design_sim::case::{Case, SECOND};
+use design_sim::causes::explain;
+use design_sim::engine::Engine;
+use design_sim::goals::Goal;
 use kernel::Fingerprint;
 use kernel::link::Notice;
 use lab_kit::golden;
@@ -31,6 +34,7 @@ fn each_case_is_whole_and_has_its_golden_run() {
                 && (120..=240).contains(&(case.seconds() - case.alert)),
             "{key}"
         );
+        assert!(case.pattern.starts_with(case.causes[0].name), "{key} has one name");
         assert_eq!(case.account.split(". ").count(), 5, "{key}");
         assert!(
             [&case.after, &case.hint, &case.source, &case.leaves_out]
@@ -191,8 +195,7 @@ fn a_mistake_in_a_case_names_its_key_and_line() {
 
 #[test]
 fn the_task_of_each_third_act_leads_back_to_its_case() {
-    let digest =
-        |case: Case| Fingerprint::of(&lab_kit::document::pack(&case.prevention.unwrap().text));
+    let digest = |case: Case| super::solved::digest(&case.prevention.unwrap().text);
     let mut missing = Vec::from_iter(cases().map(|(key, case)| (digest(case), key)));
     missing.retain(|(digest, key)| super::case_of_task(*digest) != Some(key));
     assert!(missing.is_empty(), "add to TASKS: {missing:x?}");
@@ -215,4 +218,24 @@ fn an_owner_finds_a_defect_once_and_only_where_a_fault_lasts() {
     let moves = case.read_moves(moves).unwrap();
     let found = [0, 1, 2, 3].map(|nth| case.finds_defect(&moves, nth));
     assert_eq!(found, [Some(true), None, Some(false), Some(false)]);
+}
+
+#[test]
+fn a_link_says_whether_a_move_waits_for_an_owner() {
+    let link = "/slack-2021?do=network.escalate:285,web.autoscaler-off:295";
+    let rewritten = |link: &str| Address::read(link).unwrap().unwrap().write(None);
+    assert_eq!(rewritten(link), link.replace("295", "355"));
+    let overlapping = format!("{link}&background=1");
+    assert_eq!(rewritten(&overlapping), overlapping);
+}
+
+#[test]
+fn a_late_recovery_blames_the_overload_or_the_long_backoff_whichever_has_missed_the_slo() {
+    let (_, case) = cases().find(|(key, _)| *key == "dynamodb-2015").unwrap();
+    let task = &case.prevention.as_ref().unwrap().text;
+    for (backoff, blamed) in [("1s to 20s", "tables"), ("120s to 600s", "waited too long")] {
+        let model = case.graft(&task.replace("1s to 2s", backoff)).unwrap().model;
+        let why = explain(&model, &Engine::run(&model.plan, 1), Goal::Recovers).unwrap().why;
+        assert!(why.contains(blamed), "{backoff}: {why}");
+    }
 }

@@ -74,15 +74,16 @@ fn first_effect(key: &str, link: &str) -> String {
 }
 
 #[test]
-fn verbs_alone_win_each_case_but_scaling_or_throttling_everything_does_not() {
+fn verbs_alone_win_each_case_but_one_verb_on_everything_does_not() {
     for ((key, case), (pinned, link)) in cases().zip(WINS) {
         assert_eq!(key, pinned);
         assert!(link.split(',').all(|name| name.contains('.')), "{link}");
         let trials = Trials::new(&case);
         assert!(trials.is_won(&case.read_moves(link).unwrap(), 0), "#/lab/on-call/{key}?do={link}");
         // `faultline design judge` also tries the other verbs, and all seeds.
-        let is_tried =
-            |way: &Way| ["scaling", "throttling"].iter().any(|verb| way.name.starts_with(verb));
+        let is_tried = |way: &Way| {
+            ["scaling", "throttling", "escalating"].iter().any(|verb| way.name.starts_with(verb))
+        };
         for Way { name, moves, .. } in case.blanket_ways().into_iter().filter(is_tried) {
             let link = case.write_moves(&moves);
             assert!(!trials.is_won(&moves, 0), "{name}: #/lab/on-call/{key}?do={link}");
@@ -259,4 +260,31 @@ fn no_operator_sets_the_retries_of_users() {
     let (_, case) = cases().find(|(key, _)| *key == "canva-2024").unwrap();
     assert!(case.read_moves("load.throttle-5:60").is_ok());
     assert!(case.read_moves("load.retries-0:60").unwrap_err().contains("no action"));
+}
+
+#[test]
+fn an_owner_works_in_the_background_so_paging_first_wins() {
+    for (key, link) in [
+        ("slack-2021", "network.escalate:285,web.autoscaler-off:295"),
+        ("stack-exchange-2016", "posts.escalate:60,web.health-check-off:70"),
+        ("twilio-2013", "redis.escalate:40,jobs.pause:45,jobs.resume:120"),
+    ] {
+        let (_, case) = cases().find(|(own, _)| *own == key).unwrap();
+        let (moves, trials) = (case.read_moves(link).unwrap(), Trials::new(&case));
+        assert_eq!(case.write_moves(&moves), link);
+        assert_eq!([trials.wins(&moves), trials.wins(&moves[..1])], [5, 0], "{key}");
+        assert!(first_effect(key, link).contains("does not recover"), "{key}");
+    }
+}
+
+#[test]
+fn the_steps_of_a_file_wait_for_an_owner_and_only_an_owner_mends_a_third_party() {
+    let text = CALM
+        .replace("[actions]", "[actions]\nask = 'mend api takes 75s'\nfix = 'mend db takes 75s'");
+    let case = Case::read(&format!("{text}[case]\nsolution = ['db.escalate at 5s', 'calm at 6s']"))
+        .unwrap();
+    assert_eq!(case.write_moves(&case.solution), "db.escalate:5,calm:80");
+    let instead =
+        [0, 1].map(|action| case.escalation_for(action).map(|verb| case.action_name(verb)));
+    assert_eq!(instead, [Some("api.escalate"), None]);
 }

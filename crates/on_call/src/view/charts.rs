@@ -22,44 +22,52 @@ const TICK_WIDTH: f64 = 56.0;
 /// The letters of a change's label.
 const LABEL_MAX: usize = 18;
 
-pub fn draw(session: &Session, area: Rect, on_press: Callback<MouseEvent>) -> Tag {
+/// The charts of the panel.
+pub fn strips(session: &Session) -> Strips {
     let shift = &session.shown().shift;
     let rows = match session.chosen.filter(|_| session.panel == Panel::Charts) {
         Some(stop) => of_stop(shift, stop),
         None => overview(session),
     };
-    let end = shift.model.plan.last_request;
-    let all = Strips {
+    let last_request = shift.model.plan.last_request;
+    let end = match session.address.act {
+        Act::Stop => metrics::axis_end(session.case(), session.playback.target),
+        Act::Review | Act::Prevent => last_request,
+    };
+    Strips {
         start: 0,
         room: rows.len().max(2),
         rows,
-        marks: marks(session),
+        marks: marks(session).into_iter().filter(|(at, ..)| *at <= end).collect(),
         now: shift.now(),
-        last_request: end,
+        last_request,
         end,
         has_buttons: false,
         placeholder: "Simulating…",
-    };
-    tag!(g)
-        .child(strips::draw(&all, Rect { height: area.height - FOOT, ..area }, on_press))
-        .child(ticks(area, shift.model.design.run.seconds))
+    }
 }
 
-fn ticks(area: Rect, seconds: u32) -> Tag {
-    let axis = strips::axis(area, seconds.into());
-    let is_readable = |step: &u32| axis.at((*step).into()) - axis.start >= TICK_WIDTH;
-    let step = [10, 30, 60, 120, 300, 600].into_iter().find(is_readable).unwrap_or(1_800);
-    let tick = |second: u32| {
-        label(Place::new(axis.at(second.into()), area.height - FOOT / 2.0), clock(second)).note()
-    };
-    tag!(g).children((0..=seconds).step_by(step as usize).map(tick))
+pub fn draw(all: &Strips, area: Rect, on_press: Callback<MouseEvent>) -> Tag {
+    tag!(g)
+        .child(strips::draw(all, Rect { height: area.height - FOOT, ..area }, on_press))
+        .child(ticks(all, area))
+}
+
+fn ticks(all: &Strips, area: Rect) -> Tag {
+    let axis = all.axis(area);
+    let x = |second: u32| axis.at((u64::from(second) * SECOND) as f64);
+    let is_readable = |step: &u32| x(*step) - axis.start >= TICK_WIDTH;
+    let step = [5, 10, 30, 60, 120, 300, 600].into_iter().find(is_readable).unwrap_or(1_800);
+    let tick =
+        |second| label(Place::new(x(second), area.height - FOOT / 2.0), clock(second)).note();
+    tag!(g).children((0..=(all.end / SECOND) as u32).step_by(step as usize).map(tick))
 }
 
 /// The chart of one run, with the level before the incident.
 fn measured(shift: &Shift, title: String, quantity: Quantity) -> Row {
     let row = Row::of(&shift.model, title, &shift.state.gauges.0.timeline, quantity);
     let normal = metrics::normal(shift, quantity).map(|level| quantity.write(level));
-    Row { note: normal.map(|level| format!("normal {level} · scale ")).unwrap_or_default(), ..row }
+    Row { caption: normal.map(|level| format!("normal {level}")).unwrap_or_default(), ..row }
 }
 
 fn of_stop(shift: &Shift, stop: Stop) -> Vec<Row> {

@@ -1,20 +1,19 @@
 //! The page of one case. It gives the session its frames, keys and address.
 
+use super::cursor::{Cursor, Gesture};
 use super::session::{Press, Session};
 use super::side::Side;
 use super::stage::Stage;
-use super::{Host, inspector};
+use super::{Host, charts, inspector};
 use crate::address::{Act, Address};
-use design_sim::simulation::Simulation;
+use crate::solved::Solved;
 use gloo::events::EventListener;
 use lab_kit::web::browser::now_ms;
 use lab_kit::web::clipboard;
 use web_sys::HtmlElement;
 use whiteboard_picture::draw::size::Measured;
 use whiteboard_picture::draw::stage::Shared;
-use whiteboard_picture::draw::strips;
 use whiteboard_player::controls::{Frames, listen_to_space};
-use widgets::circle::Place;
 use widgets::tag;
 use yew::prelude::*;
 
@@ -34,6 +33,7 @@ pub struct Props {
 pub struct Desk {
     session: Session,
     charts: Measured,
+    cursor: Cursor,
     frames: Frames,
     /// The address in the bar, and when it was written.
     written: (String, f64),
@@ -46,7 +46,7 @@ pub enum Msg {
     Press(Press),
     Frame,
     Resized,
-    ChartAt(f64),
+    Chart(Gesture),
     /// Copies the link to what the page shows.
     Copy,
     Linked(Result<String, String>),
@@ -68,14 +68,11 @@ impl Component for Desk {
         let address = &ctx.props().address.0;
         gloo::utils::document()
             .set_title(&format!("On call: {} · Faultline", address.case.model.design.title));
-        let task = address.case.prevention.as_ref();
-        let solution = task.and_then(|task| (ctx.props().host.0.solution)(&task.text));
+        let solved = Solved::find(&address.case, address.shipped, &ctx.props().host.0.solution);
         Desk {
-            session: Session::new(
-                (**address).clone(),
-                solution.and_then(|text| Simulation::of_text(&text).ok()),
-            ),
+            session: Session::new((**address).clone(), solved),
             charts: Default::default(),
+            cursor: Cursor::default(),
             frames: Frames::default(),
             written: Default::default(),
             heading: Default::default(),
@@ -87,7 +84,19 @@ impl Component for Desk {
         let (host, now, session) = (&ctx.props().host.0, now_ms(), &mut self.session);
         let (on_frame, had_won) = (ctx.link().callback(|()| Msg::Frame), session.win.is_some());
         match msg {
-            Msg::Press(press) => session.press(press),
+            Msg::Press(press) => {
+                let mut left = session.address.clone();
+                let state = session.playback.fingerprint(left.at);
+                session.press(press);
+                self.cursor = Cursor::Hidden;
+                // Each act is a step in the browser's history. A step back keeps the diagnosis.
+                if session.address.act != left.act {
+                    self.written = (session.link_so_far(), now);
+                    left.cause = session.address.cause;
+                    (host.show_address)(&left.write(state));
+                    (host.push_address)(&self.written.0);
+                }
+            }
             Msg::Frame => {
                 let Some(seconds) = self.frames.take(session.has_work()) else {
                     self.frames.request(on_frame);
@@ -96,14 +105,12 @@ impl Component for Desk {
                 session.advance(seconds);
             }
             Msg::Resized => self.charts.measure(),
-            Msg::ChartAt(x) => {
-                let axis = strips::axis(
-                    self.charts.area,
-                    session.shown().shift.model.design.run.seconds.into(),
-                );
-                let share = (self.charts.within(Place::new(x, 0.0)).x - axis.start)
-                    / (axis.end - axis.start);
-                session.press(Press::Seek((share * axis.to).round() as u32));
+            Msg::Chart(gesture) => {
+                if let Some(second) =
+                    self.cursor.follow(gesture, &charts::strips(session), &self.charts)
+                {
+                    session.press(Press::Seek(second));
+                }
             }
             Msg::Copy => match session.unfixed.as_ref().zip(session.solution.as_ref()) {
                 Some((task, solution)) => (host.solution_link)(
@@ -142,15 +149,14 @@ impl Component for Desk {
                     .clicked(send.reform(move |_| Press::Act(act)))
             });
         let copy = tag!(button).text("Copy link").clicked(ctx.link().callback(|_| Msg::Copy));
-        let on_chart =
-            ctx.link().callback(|event: MouseEvent| Msg::ChartAt(event.client_x().into()));
+        let on_gesture = ctx.link().callback(Msg::Chart);
         let (copy_link, heading) = (ctx.link().callback(|_| Msg::Copy), &self.heading.0);
         let main = tag!(main, id: "main", class: "oc", "data-on-call": session.is_on_call(),
             "data-act": session.address.act as u32 + 1, "data-working": session.has_work(),
             "data-catching-up": session.is_catching_up())
         .child(tag!(nav, class: "oc-acts", "aria-label": "Acts").children(acts))
         .child(Side { session, host, send, copy_link, heading }.draw())
-        .child(Stage { session, send }.draw(&self.charts, on_chart))
+        .child(Stage { session, send }.draw(&self.charts, self.cursor, &on_gesture))
         .child(inspector::draw(session, send))
         .child(tag!(p, class: "oc-notice", role: "status").text(session.notice.clone()));
         tag!(div).child((host.masthead)(vec![copy])).child(main).into()

@@ -2,9 +2,8 @@
 
 use super::board;
 use super::session::{Press, Session};
-use design_sim::case::{ActionId, Choice, Control, Stop, clock};
+use design_sim::case::{ActionId, Case, Choice, Control, Stop, clock};
 use design_sim::plan::{FlowId, PartId};
-use design_sim::simulation::kind_label;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Callback;
@@ -17,8 +16,11 @@ pub fn draw(session: &Session, send: &Callback<Press>) -> Tag {
         return column;
     }
     let kind = |stop| match stop {
+        Stop::Flow(id) if case.model.design.flows[usize::from(id)].is_internal => {
+            "internal clients"
+        }
         Stop::Flow(_) => "clients",
-        Stop::Part(id) => kind_label(case.model.plan.site(id).kind),
+        Stop::Part(id) => case.model.part_label(id),
     };
     let named = |tag: Tag, stop| {
         tag.text(format!("{} ", board::name(&case.model, stop))).child(tag!(small).text(kind(stop)))
@@ -50,8 +52,11 @@ pub fn draw(session: &Session, send: &Callback<Press>) -> Tag {
 
 /// What occupies the operator, or else why the clock stands.
 fn status(session: &Session) -> Tag {
-    let (case, under_way) = (session.case(), session.under_way());
+    let (case, under_way) = (session.case(), session.under_way().last());
     let words = match under_way {
+        Some((made, left)) if case.is_background(made.action) => {
+            format!("The owner needs {left}\u{a0}s more. You can act meanwhile.")
+        }
         Some((made, left)) => format!("{}: {left}\u{a0}s to go", case.button(made.action)),
         None if session.address.at < case.alert => "The alert has not come yet.".to_owned(),
         None if session.is_playing => {
@@ -71,11 +76,18 @@ pub fn action(
     name: Option<String>,
     is_current: bool,
 ) -> Tag {
-    let is_under_way = session.under_way().is_some_and(|(made, _)| made.action == action);
+    let is_under_way = session.under_way().any(|(made, _)| made.action == action);
+    let is_needless = is_current || is_under_way;
     tag!(button, class: "oc-action", "aria-label": name.clone(), title: name,
         "data-under-way": is_under_way,
-        "aria-disabled": (is_current || !session.can_act()).then_some("true"))
-    .clicked(if is_current { Callback::noop() } else { send.reform(move |_| Press::Do(action)) })
+        "aria-disabled": (is_needless || !session.can_act()).then_some("true"))
+    .clicked(if is_needless { Callback::noop() } else { send.reform(move |_| Press::Do(action)) })
+}
+
+/// How long an action takes, in words.
+pub fn takes(case: &Case, action: ActionId) -> String {
+    let how = if case.is_background(action) { ", in the background" } else { "" };
+    format!("takes {} s{how}", case.duration(action))
 }
 
 fn verb(session: &Session, send: &Callback<Press>, control: &Control) -> Tag {
@@ -93,7 +105,6 @@ fn verb(session: &Session, send: &Callback<Press>, control: &Control) -> Tag {
             false => button(Some(case.button(choice.action).to_owned())).text(choice.label.clone()),
         }
     };
-    let takes = format!("takes {} s", case.duration(first.action));
-    row.child(name.child(tag!(small).text(takes)))
+    row.child(name.child(tag!(small).text(takes(case, first.action))))
         .child(tag!(div).children(control.choices.iter().map(button)))
 }

@@ -3,6 +3,7 @@
 use super::{Host, board};
 use crate::SLUG;
 use crate::cases::{CASES, Shipped};
+use crate::solved::Solved;
 use design_sim::case::{Case, SECOND, Shift};
 use lab_kit::document;
 use lab_kit::web::{download, file};
@@ -42,8 +43,12 @@ pub fn cards(main: Tag, address: fn(&str) -> String, host: Option<&Host>) -> Tag
     let card = |shipped: &Shipped| {
         let (case, picture) = opening(shipped);
         let wins = host.into_iter().flat_map(|host| {
-            let solution = case.prevention.as_ref().and_then(|task| (host.solution)(&task.text));
-            [(host.is_won)(shipped.key).then_some("✓ Mitigated"), solution.map(|_| "✓ Prevented")]
+            let prevented =
+                Solved::find(&case, Some(shipped), &host.solution).map(|solved| match solved {
+                    Solved::Task(_) => "✓ Prevented",
+                    Solved::EarlierTask(_) => "Prevented under earlier SLOs",
+                });
+            [(host.is_won)(shipped.key).then_some("✓ Mitigated"), prevented]
         });
         let wins = Vec::from_iter(wins.flatten()).join(" · ");
         tag!(a, class: "card", href: address(shipped.key))

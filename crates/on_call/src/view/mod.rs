@@ -2,6 +2,7 @@
 
 mod board;
 mod charts;
+mod cursor;
 mod desk;
 mod host;
 mod inspector;
@@ -24,14 +25,15 @@ use desk::Desk;
 use list::List;
 use std::rc::Rc;
 use whiteboard_picture::draw::stage::Shared;
-use whiteboard_picture::draw::{STYLE, strips};
+use whiteboard_picture::draw::{STYLE, readout, strips};
 use whiteboard_player::controls;
 use widgets::tag;
 use yew::{Html, html};
 
-pub const STYLES: [&str; 4] = [
+pub const STYLES: [&str; 5] = [
     STYLE,
     strips::STYLE,
+    readout::STYLE,
     controls::STYLE,
     concat!(include_str!("style.css"), include_str!("side/style.css"), include_str!("stage.css")),
 ];

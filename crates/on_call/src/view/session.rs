@@ -2,6 +2,7 @@
 
 use super::trace::Exemplar;
 use crate::address::{Act, Address};
+use crate::solved::Solved;
 use design_sim::case::review::Review;
 use design_sim::case::{ActionId, Case, Cause, Ending, MOVES_MAX, Move, SECOND, Stop};
 use design_sim::simulation::Simulation;
@@ -58,6 +59,8 @@ pub struct Session {
     /// The player's solution of the third act. While that act shows it, `unfixed` is the run of the task.
     pub solution: Option<Simulation>,
     pub unfixed: Option<Playback>,
+    /// The text of a design that has solved an earlier version of that task.
+    pub earlier_solution: Option<String>,
     pub review: Option<Review>,
     pub is_playing: bool,
     pub speed: u32,
@@ -77,7 +80,12 @@ pub struct Session {
 }
 
 impl Session {
-    pub fn new(address: Address, solution: Option<Simulation>) -> Session {
+    pub fn new(address: Address, solved: Option<Solved>) -> Session {
+        let (solution, earlier_solution) = match solved {
+            Some(Solved::Task(text)) => (Simulation::of_text(&text).ok(), None),
+            Some(Solved::EarlierTask(text)) => (None, Some(text)),
+            None => (None, None),
+        };
         let (playback, act) = (
             Playback::new(&address.case.model, &address.moves, address.seed, address.at),
             address.act,
@@ -88,6 +96,7 @@ impl Session {
             playback,
             unattended: None,
             solution,
+            earlier_solution,
             unfixed: None,
             review: None,
             is_playing: false,
@@ -115,7 +124,12 @@ impl Session {
         self.playback.fingerprint(self.address.at).map(|state| self.address.write(Some(state)))
     }
 
-    /// The same, at once.
+    /// The same, and until then without a fingerprint.
+    pub fn link_so_far(&self) -> String {
+        self.address.write(self.playback.fingerprint(self.address.at))
+    }
+
+    /// The address with its fingerprint, at once.
     pub fn link_now(&mut self) -> String {
         self.address.write(Some(self.playback.catch_up()))
     }
@@ -134,18 +148,22 @@ impl Session {
         self.unattended.as_ref().unwrap_or(&self.playback)
     }
 
-    /// The move that occupies the operator, and the seconds that it still takes.
-    pub fn under_way(&self) -> Option<(Move, u32)> {
+    /// The moves that are not done, and the seconds that each still takes. All but the last are escalations.
+    pub fn under_way(&self) -> impl Iterator<Item = (Move, u32)> {
         let next = self.playback.target.div_ceil(SECOND) as u32;
         // A playhead that stands at the beginning of a move can still take it back.
-        let latest =
-            self.address.moves.iter().rfind(|it| it.at < next + u32::from(self.is_playing))?;
-        Some((
-            *latest,
-            (latest.at + self.case().duration(latest.action))
-                .checked_sub(next)
-                .filter(|it| *it > 0)?,
-        ))
+        let mut free = next + u32::from(self.is_playing);
+        let begun = self.address.moves.iter().take_while(move |made| {
+            let has_begun = made.at < free;
+            // A move within the second of an escalation begins right after it.
+            free += u32::from(made.at >= next);
+            has_begun
+        });
+        begun.filter_map(move |made| {
+            let left =
+                (made.at + self.case().duration(made.action)).saturating_sub(next.max(made.at));
+            (left > 0).then_some((*made, left))
+        })
     }
 
     /// How the incident has come out, while the first act shows its end.
@@ -177,7 +195,7 @@ impl Session {
         let made = self.address.moves.iter().filter(|it| it.at < self.address.at).count();
         (self.case().alert..self.case().seconds() - 1).contains(&self.address.at)
             && !self.playback.is_at_end()
-            && self.under_way().is_none()
+            && self.under_way().all(|(made, _)| self.case().is_background(made.action))
             && made < MOVES_MAX
     }
 
@@ -220,9 +238,13 @@ impl Session {
             Press::Act(Act::Review) if self.hides_cause() => self.ask_for_cause(Act::Review),
             Press::Act(act) => self.open(act),
             Press::Do(action) if self.can_act() => {
-                let at = self.playback.target.div_ceil(SECOND) as u32;
+                // An escalation of this very second stays.
+                let free =
+                    self.under_way().map(|(made, _)| made.at + self.case().occupies(made.action));
+                let at = free.fold(self.playback.target.div_ceil(SECOND) as u32, u32::max);
                 self.address.moves.retain(|made| made.at < at);
                 self.address.moves.push(Move { action, at });
+                self.address.moves = self.case().in_turn(self.address.moves.iter().copied());
                 (self.is_playing, self.is_own) = (true, true);
             }
             Press::Do(_) => {}

@@ -1,5 +1,6 @@
 //! What stands beside the words: headline, board, charts and player.
 
+use super::cursor::{self, Cursor, Gesture};
 use super::session::{Panel, Press, SPEEDS, Session};
 use super::{board, charts, score, settings};
 use crate::address::Act;
@@ -20,32 +21,41 @@ pub struct Stage<'a> {
 }
 
 impl Stage<'_> {
-    pub fn draw(&self, size: &Measured, on_chart: Callback<MouseEvent>) -> Tag {
+    pub fn draw(&self, size: &Measured, cursor: Cursor, on_gesture: &Callback<Gesture>) -> Tag {
         let (session, area) = (self.session, size.area);
         let shift = &session.shown().shift;
         let reading = board::reading(shift, session.address.act != Act::Stop);
-        let drawn = area.is_seen().then(|| match session.panel {
-            Panel::Overview | Panel::Charts => charts::draw(session, area, on_chart),
-            Panel::Trace => {
+        let strips = matches!(session.panel, Panel::Overview | Panel::Charts)
+            .then(|| charts::strips(session));
+        let on_click = on_gesture.reform(|event: MouseEvent| Gesture::Click(event.client_x()));
+        let drawn = area.is_seen().then(|| match (&strips, session.panel) {
+            (Some(all), _) => charts::draw(all, area, on_click),
+            (_, Panel::Trace) => {
                 let subject = session.exemplar.subject.clone();
                 waterfall::draw(&reading, subject, area, Canvas::of(area.width as u32))
             }
-            Panel::Settings => tag!(g),
+            _ => tag!(g),
         });
         let table = session.chosen.filter(|_| session.panel == Panel::Settings);
         let picture =
             tag!(svg, class: "picture", role: "group", width: area.width, height: area.height);
-        let panel = tag!(section, class: "wb-time wb-picture", "aria-label": "Charts")
-            .node_ref(size.node.clone())
-            .child(picture.maybe(drawn))
-            .maybe(table.map(|stop| settings::draw(shift, stop)));
+        let values = tag!(div, "aria-atomic": "true",
+            "aria-live": if matches!(cursor, Cursor::Hovering(_)) { "off" } else { "polite" })
+        .maybe(strips.as_ref().and_then(|all| cursor.draw(all, area)));
+        let panel = tag!(section, class: "wb-time wb-picture", "aria-label": "Charts",
+            tabindex: strips.is_some().then_some("0"),
+            "aria-keyshortcuts": strips.is_some().then_some("ArrowLeft ArrowRight"))
+        .node_ref(size.node.clone())
+        .child(picture.maybe(drawn))
+        .child(values)
+        .maybe(table.map(|stop| settings::draw(shift, stop)));
         tag!(div, class: "oc-stage")
             .child(score::draw(session))
             .child(self.board(&reading, area))
             .child(
                 tag!(div, class: "oc-time")
                     .child(self.tabs())
-                    .child(panel)
+                    .child(if strips.is_some() { cursor::listen(panel, on_gesture) } else { panel })
                     .child(self.player(area)),
             )
     }
@@ -98,7 +108,7 @@ impl Stage<'_> {
             .children(own.map(tab))
     }
 
-    /// Its ruler is the axis of the charts.
+    /// Its ruler spans the whole run.
     fn player(&self, area: Rect) -> Tag {
         let (session, shown) = (self.session, self.session.shown());
         let axis = strips::axis(area, 1);

@@ -96,7 +96,7 @@ impl<'a> Trials<'a> {
                 Vec::from_iter(row.iter().filter(|(_, is_current)| !is_current || row.len() == 1));
             let (action, at) = (others[draw(1, others.len())].0, free + PAUSE);
             row.iter_mut().for_each(|(own, is_current)| *is_current = *own == action);
-            free = at + case.duration(action);
+            free = at + case.occupies(action);
             Move { action, at }
         }))
     }

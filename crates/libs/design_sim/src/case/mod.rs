@@ -14,7 +14,7 @@ mod verbs;
 pub use causes::{CAUSES, Cause};
 pub use changes::Change;
 pub use menu::{Choice, Control};
-pub use prevention::Grafted;
+pub use prevention::{Grafted, TASK_TITLE};
 pub use shift::{Ending, Shift};
 pub use verbs::Verb;
 
@@ -96,7 +96,7 @@ impl Case {
         Some(((recovery::origin(&self.model.plan) + nanos(within)) / SECOND) as u32)
     }
 
-    /// The seconds for which an action occupies the operator, who does one at a time.
+    /// The seconds until an action is done.
     pub fn duration(&self, action: ActionId) -> u32 {
         let plan = &self.model.plan;
         let (takes, started) = match self.verbs.entry(action) {
@@ -116,12 +116,49 @@ impl Case {
         (takes + started.map_or(0, |part| plan.site(part).start_up)).div_ceil(SECOND).max(1) as u32
     }
 
+    /// Whether an action is an escalation. Its owner works while the operator goes on.
+    pub fn is_background(&self, action: ActionId) -> bool {
+        self.verbs
+            .entry(action)
+            .is_some_and(|entry| matches!(entry.operation, Operation::Repair(_)))
+    }
+
+    /// The seconds for which an action occupies the operator, who does one at a time.
+    pub fn occupies(&self, action: ActionId) -> u32 {
+        if self.is_background(action) { 1 } else { self.duration(action) }
+    }
+
+    /// The escalation that does the same as an action of the file. Only its owner can mend a third party.
+    pub fn escalation_for(&self, action: ActionId) -> Option<ActionId> {
+        let plan = &self.model.plan;
+        let order = plan.orders.get(usize::from(action))?;
+        let is_owners = order.command == Command::Mend && plan.site(order.part).kind.is_managed();
+        let (id, entry) = (self.verbs.first..).zip(&self.verbs.entries).find(
+            |(_, entry)| matches!(entry.operation, Operation::Repair(part) if part == order.part),
+        )?;
+        (is_owners && entry.takes == self.duration(action)).then_some(id)
+    }
+
     /// Moves as an operator can make them: after the alert, one after the other, and before the end.
     pub fn in_turn(&self, moves: impl IntoIterator<Item = Move>) -> Vec<Move> {
+        self.spaced(moves, Case::occupies)
+    }
+
+    /// The same, where the operator also waits for each owner.
+    pub fn one_by_one(&self, moves: impl IntoIterator<Item = Move>) -> Vec<Move> {
+        self.spaced(moves, Case::duration)
+    }
+
+    /// Each move holds up the next for the seconds that it `takes`.
+    fn spaced(
+        &self,
+        moves: impl IntoIterator<Item = Move>,
+        takes: fn(&Case, ActionId) -> u32,
+    ) -> Vec<Move> {
         let mut free = self.alert;
         let next = |Move { action, at }| {
             let at = Some(at.max(free)).filter(|it| *it < self.seconds())?;
-            free = at + self.duration(action);
+            free = at + takes(self, action);
             Some(Move { action, at })
         };
         moves.into_iter().map_while(next).take(MOVES_MAX).collect()

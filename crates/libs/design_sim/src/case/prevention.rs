@@ -4,9 +4,21 @@ use super::Case;
 use crate::simulation::Simulation;
 use design::{DataSet, Design, Flow, Mistake, Part, Victim};
 
-/// The task of a design with the table `prevent`.
-pub(super) fn task(file: &str, design: &Design, about: String) -> Result<Simulation, String> {
-    let titled = Design { title: "Prevent the outage".to_owned(), about, ..design.clone() };
+/// What the title of each task begins with.
+pub const TASK_TITLE: &str = "Prevent the outage";
+const TITLE_MAX: usize = 80;
+
+/// The task of a design with the table `prevent`. Its title names the real outage that it is `after`, or else the case.
+pub(super) fn task(
+    file: &str,
+    design: &Design,
+    after: &str,
+    about: String,
+) -> Result<Simulation, String> {
+    let name = after.lines().chain(design.title.lines()).next();
+    let title = name.map_or(TASK_TITLE.to_owned(), |name| [TASK_TITLE, ": ", name].concat());
+    let title = title.chars().take(TITLE_MAX).collect();
+    let titled = Design { title, about, ..design.clone() };
     let task = titled.read_prevention(file).map_err(|Mistake { line, columns, message }| {
         let line = line.or_else(|| design::line_of(file, &["prevent"], 0));
         Mistake { line, columns, message: format!("[prevent]: {message}") }.to_string()
@@ -78,7 +90,8 @@ impl Entry for Flow {
     fn update(&mut self, outage: &Flow, task: &Flow) {
         update!(self, outage, task: rate, arrivals, is_celebrity, region, is_own, bandwidth, stays);
         update!(self, outage, task: reads, writes, adds, receives, fetches, work, needs, coverage);
-        update!(self, outage, task: timeout, retries, backoff, backoff_cap, p99, answered, is_guess);
+        update!(self, outage, task: timeout, retries, backoff, backoff_cap, is_guess);
+        (self.p99, self.answered) = (task.p99, task.answered);
     }
 }
 

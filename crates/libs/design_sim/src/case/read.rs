@@ -223,12 +223,12 @@ impl Case {
             prevention: design
                 .prevention
                 .as_ref()
-                .map(|_| super::prevention::task(text, design, words("prevent")))
+                .map(|_| super::prevention::task(text, design, &words("after"), words("prevent")))
                 .transpose()?,
         };
         let moves = |key| {
             list(text, design, key, super::MOVES_MAX, |it| a_move(&case, it))
-                .map(|it| case.in_turn(it))
+                .map(|it| case.one_by_one(it))
         };
         Ok(Case { solution: moves("solution")?, operators: moves("operators")?, ..case })
     }

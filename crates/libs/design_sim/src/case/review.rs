@@ -49,7 +49,8 @@ impl Review {
                 runs.len() - 1
             };
             // A player who waited longer than it takes to choose was not kept from the next move.
-            let has_blocked = later.first().is_some_and(|next| next.at <= own.at + took + PAUSE);
+            let has_blocked = !case.is_background(own.action)
+                && later.first().is_some_and(|next| next.at <= own.at + took + PAUSE);
             let successor = shed_load(case, own.action).and_then(|load| {
                 later.iter().find(|next| shed_load(case, next.action) == Some(load))
             });

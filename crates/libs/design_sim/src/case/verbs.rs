@@ -148,7 +148,7 @@ impl Builder<'_> {
         }
         self.row(
             Verb::Escalate,
-            "Its owner looks for a defect in it, and repairs that. Load is no defect.",
+            "Its owner looks for a defect in it, and repairs that while you go on. Load is no defect.",
         );
         self.add(
             "escalate",
@@ -224,9 +224,14 @@ impl Builder<'_> {
 
     fn call_settings(&mut self, calls: Calls) {
         let (whose, retries, timeout, none) = match calls {
-            Calls::Of(_) => (
+            Calls::Of(flow) => (
                 "of",
-                "How often a client repeats a failed attempt.",
+                match self.plan.source(flow).sessions {
+                    Some(_) => {
+                        "Further attempts of one request. A client without a connection keeps asking anyway."
+                    }
+                    None => "How often a client repeats a failed attempt.",
+                },
                 "How long a client waits for one attempt.",
                 "It leads to no endpoint.",
             ),

@@ -3,7 +3,7 @@
 use super::{Side, disclaimer, paragraph};
 use crate::address::Address;
 use crate::metrics;
-use crate::view::inspector::action;
+use crate::view::inspector::{action, takes};
 use crate::view::session::Press;
 use design_sim::case::{ActionId, Change, Move, clock};
 use widgets::tag;
@@ -50,8 +50,9 @@ impl Side<'_> {
     fn actions(&self) -> Vec<Tag> {
         let (case, Address { moves, at: now, .. }) = (self.session.case(), &self.session.address);
         let line = |(nth, made): (usize, &Move)| {
-            let is_done = made.at + case.duration(made.action) <= *now;
-            let reply = match case.finds_defect(moves, nth).filter(|_| is_done) {
+            let done = made.at + case.duration(made.action);
+            let reply = match case.finds_defect(moves, nth) {
+                Some(_) if done > *now => &format!(". The owner replies at {}.", clock(done)),
                 Some(true) => ". The owner has repaired a defect.",
                 Some(false) => ". The owner has found no defect.",
                 None => "",
@@ -74,9 +75,10 @@ impl Side<'_> {
         let (session, case) = (self.session, self.session.case());
         let given = case.hints.iter().take(session.hints).map(|hint| tag!(li).text(hint.clone()));
         let candidate = |id: ActionId| {
-            action(session, self.send, id, None, false)
+            let done = case.escalation_for(id).unwrap_or(id);
+            action(session, self.send, done, None, false)
                 .text(format!("{} ", case.button(id)))
-                .child(tag!(small).text(format!("takes {} s", case.duration(id))))
+                .child(tag!(small).text(takes(case, done)))
         };
         let shortlist = session.has_shortlist().then(|| {
             tag!(div, class: "oc-choices")
