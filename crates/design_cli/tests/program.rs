@@ -1,15 +1,18 @@
 //! What `faultline-design` has of its own. The tests of `server` cover the commands that both programs share.
 
+use std::path::Path;
 use std::process::Command;
 
 /// The exit code, output and errors of a command line, in the root of the repository.
 fn run(line: &str) -> (i32, String, String) {
+    run_in(Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../..")), line)
+}
+
+fn run_in(folder: &Path, line: &str) -> (i32, String, String) {
     // Cargo's variable for this path has a hyphen, so the shell of `xtask/models-rustc` drops it.
     let test = std::env::current_exe().unwrap();
     let mut program = Command::new(test.parent().unwrap().with_file_name("faultline-design"));
-    program
-        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."))
-        .env_remove("FAULTLINE_BASE_URL");
+    program.current_dir(folder).env_remove("FAULTLINE_BASE_URL");
     let done = program.args(line.split_whitespace()).output().unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
     (done.status.code().unwrap(), text(done.stdout), text(done.stderr))
@@ -100,4 +103,111 @@ fn size_prints_a_design_or_names_the_limit() {
     let json: serde_json::Value = run(&(problem("short-links") + " --json")).1.parse().unwrap();
     assert!(json["limits"][0]["component"] == "db" && json["cost"].is_null(), "{json}");
     assert_eq!(run("size missing.toml").0, 64);
+}
+
+/// The examples of the manual do what its text says.
+mod docs {
+    /// The language and text of each code block.
+    fn blocks(page: &str) -> impl Iterator<Item = (&str, &str)> {
+        page.split("```").skip(1).step_by(2).filter_map(|block| block.split_once('\n'))
+    }
+
+    /// The blocks that the site opens on the board.
+    fn designs(page: &str) -> Vec<&str> {
+        blocks(page)
+            .filter(|(language, text)| *language == "toml" && text.starts_with("format = 1"))
+            .map(|(_, text)| text)
+            .collect()
+    }
+
+    #[test]
+    fn each_whole_example_is_a_design() {
+        let mut count = 0;
+        for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs")).unwrap()
+        {
+            let path = entry.unwrap().path();
+            if path.extension().is_some_and(|ending| ending == "md") {
+                for text in designs(&std::fs::read_to_string(&path).unwrap()) {
+                    let read = design::Design::read(text);
+                    assert!(read.is_ok(), "{}: {read:?}\n{text}", path.display());
+                    count += 1;
+                }
+            }
+        }
+        assert!(count >= 16, "{count}");
+    }
+
+    #[test]
+    fn each_recipe_ends_its_fault_with_the_marked_line() {
+        let expected = [
+            ("Timeout", "answered", "without a timeout"),
+            ("Idempotency key", "duplicates", "no idempotency key"),
+            ("Outbox", "partial", "jobs, which was dead"),
+            ("Saga", "partial", "taken"),
+            ("Connection pool", "answered", "connections"),
+            ("Load shedding", "recovers", "backlog"),
+        ];
+        let recipes =
+            Vec::from_iter(include_str!("../../../docs/recipes.md").split("\n## ").skip(1));
+        assert_eq!(recipes.len(), expected.len());
+        for (recipe, (title, slo, cause)) in recipes.into_iter().zip(expected) {
+            assert_eq!(recipe.lines().next(), Some(title));
+            let [before, after] = designs(recipe)[..] else { panic!("{title} needs two designs") };
+            assert_eq!(before.lines().count(), after.lines().count(), "{title}");
+            for (old, new) in before.lines().zip(after.lines()) {
+                assert_eq!(old != new, new.ends_with("# changed"), "{new}");
+            }
+            let goals = design_sim::judge(before).unwrap().goals;
+            assert!(
+                goals
+                    .iter()
+                    .any(|goal| goal.key == slo && !goal.is_met && goal.why.contains(cause)),
+                "{title}: {goals:?}"
+            );
+            design_sim::judge(after).unwrap().assert_goals();
+        }
+    }
+
+    /// Makes a page's edits to `orders.toml`, and runs its commands. Returns their exit codes.
+    fn follow(page: &str) -> Vec<i32> {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("orders.toml");
+        let (mut codes, mut output) = (Vec::new(), String::new());
+        let words = |text: &str| Vec::from_iter(text.split_whitespace()).join(" ");
+        for (language, text) in blocks(page) {
+            let design = std::fs::read_to_string(&file).unwrap_or_default();
+            match language {
+                "toml" => std::fs::write(&file, design + text).unwrap(),
+                "diff" => {
+                    let side =
+                        |sign| text.lines().find_map(|line| line.strip_prefix(sign)).unwrap();
+                    assert!(design.contains(side('-')), "{text}{design}");
+                    std::fs::write(&file, design.replace(side('-'), side('+'))).unwrap();
+                }
+                "text" => {
+                    for line in text.lines() {
+                        assert!(words(&output).contains(&words(line)), "{line}\n{output}");
+                    }
+                }
+                _ => {
+                    for line in text.lines() {
+                        if let Some(copy) = line.strip_prefix("cp orders.toml ") {
+                            std::fs::copy(&file, folder.path().join(copy)).unwrap();
+                        } else if let Some(arguments) = line.strip_prefix("faultline-design ") {
+                            let (code, out, err) = super::run_in(folder.path(), arguments);
+                            codes.push(code);
+                            output = out + &err;
+                        }
+                    }
+                }
+            }
+        }
+        codes
+    }
+
+    #[test]
+    fn the_tutorial_and_the_review_print_what_they_show() {
+        assert_eq!(follow(include_str!("../../../docs/tutorial.md")), [0, 1, 0, 1, 0]);
+        assert_eq!(follow(include_str!("../../../docs/review.md")), [1]);
+    }
 }

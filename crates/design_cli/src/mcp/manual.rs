@@ -20,6 +20,8 @@ const BASICS: [&str; 8] = [
     "The run",
     "Limits",
 ];
+/// The sections of the topic `network`. The topic `advanced` has all that neither list names.
+const NETWORK: [&str; 4] = ["Connections", "Bytes", "Regions", "Crawls"];
 
 macro_rules! systems {
     ($($name:literal),+) => {
@@ -42,17 +44,23 @@ pub struct Topic {
 }
 
 /// The first is the default.
-const TOPICS: [Topic; 3] = [
+const TOPICS: [Topic; 4] = [
     Topic {
         name: "design",
         summary: "is the default: components, endpoints, flows, faults and SLOs",
-        text: || sections(true),
+        text: || sections(|title| BASICS.contains(&title)),
         example: first_example,
     },
     Topic {
         name: "advanced",
-        summary: "has stacks, transactions, queues, connection pools, circuit breakers and regions",
-        text: || format!("## {}", sections(false)),
+        summary: "has stacks, transactions, queues, connection pools, circuit breakers and prices",
+        text: || sections(|title| !BASICS.contains(&title) && !NETWORK.contains(&title)),
+        example: first_example,
+    },
+    Topic {
+        name: "network",
+        summary: "has regions, zones, WebSockets, large files, CDNs and crawls",
+        text: || sections(|title| NETWORK.contains(&title)),
         example: first_example,
     },
     Topic {
@@ -97,9 +105,9 @@ fn first_example() -> anyhow::Result<String> {
     link(example.context("the format has no example")?.trim_start(), 1, None)
 }
 
-fn sections(are_basic: bool) -> String {
-    let is_basic =
-        |section: &str| section.lines().next().is_some_and(|title| BASICS.contains(&title));
-    Vec::from_iter(DESIGN.split("\n## ").filter(|section| is_basic(section) == are_basic))
-        .join("\n## ")
+fn sections(is_wanted: fn(&str) -> bool) -> String {
+    let wanted =
+        DESIGN.split("\n## ").filter(|section| section.lines().next().is_some_and(is_wanted));
+    let text = Vec::from_iter(wanted).join("\n## ");
+    if text.starts_with('#') { text } else { format!("## {text}") }
 }

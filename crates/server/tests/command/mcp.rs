@@ -85,9 +85,12 @@ async fn an_assistant_learns_the_format_and_has_a_design_fixed() {
     let names = Vec::from_iter(tools.iter().map(|tool| &*tool.name));
     assert_eq!(names, ["format", "judge", "review", "check_script"]);
     session.expect("format", json!({}), "```toml\nformat = 1").await;
-    for (topic, words) in
-        [("design", "## The run"), ("advanced", "## Queues"), ("examples", "outbox")]
-    {
+    for (topic, words) in [
+        ("design", "## The run"),
+        ("advanced", "## Queues"),
+        ("network", "## Regions"),
+        ("examples", "outbox"),
+    ] {
         session.expect("format", json!({ "topic": topic }), words).await;
     }
     session.expect("review", json!({ "design": ALONE }), "Single point of failure").await;
