@@ -1,5 +1,8 @@
-//! Gathers the interview cards and the searched lines of all lessons. Keeps what the linker knows of the program, where
-//! it is to be taken apart into chunks.
+//! Gathers the interview cards, the searched lines and the code of all lessons. Keeps what the linker knows of the
+//! program, where it is to be taken apart into chunks.
+
+#[path = "src/tabs/code/generate.rs"]
+mod generate;
 
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
@@ -18,6 +21,7 @@ fn main() -> io::Result<()> {
     let out = env::var_os("OUT_DIR").expect("cargo names a folder for the output");
     let (cards, lines) = gather()?;
     fs::write(Path::new(&out).join("cards.txt"), cards)?;
+    fs::write(Path::new(&out).join("code.rs"), code()?)?;
     fs::write(Path::new(&out).join("lines.txt"), lines)
 }
 
@@ -25,21 +29,47 @@ fn main() -> io::Result<()> {
 /// constants, which would tie those pages to each lab's chunk.
 fn gather() -> io::Result<(String, String)> {
     let (mut cards, mut lines) = (String::new(), String::new());
-    for chapter in folders(Path::new(CHAPTERS))? {
-        for lab in folders(&chapter.join("src"))? {
-            // Some folders are no labs. `lesson_macro` reports the mistakes of a lesson.
-            let Ok(lesson) = fs::read_to_string(lab.join("lesson.md")) else { continue };
-            let slug = lab.file_name().unwrap_or_default().to_string_lossy().replace('_', "-");
-            cards +=
-                &format!("{slug}\n{}\n", sections(&lesson, |title| title == "in an interview"));
-            let lesson = sections(&lesson, |title| {
-                !matches!(title, "sources" | "what to do next" | "remember")
-            });
-            let paragraphs: Vec<_> = lesson.lines().filter(|line| line.ends_with('.')).collect();
-            lines += &format!("{slug}\n{}\n\n", paragraphs.join("\n"));
-        }
+    for (slug, lab) in labs()? {
+        // Some folders are no labs. `lesson_macro` reports the mistakes of a lesson.
+        let Ok(lesson) = fs::read_to_string(lab.join("lesson.md")) else { continue };
+        cards += &format!("{slug}\n{}\n", sections(&lesson, |title| title == "in an interview"));
+        let lesson =
+            sections(&lesson, |title| !matches!(title, "sources" | "what to do next" | "remember"));
+        let paragraphs: Vec<_> = lesson.lines().filter(|line| line.ends_with('.')).collect();
+        lines += &format!("{slug}\n{}\n\n", paragraphs.join("\n"));
     }
     Ok((cards, lines))
+}
+
+/// The sections “The code”, as the expression that `src/tabs/code/mod.rs` includes.
+fn code() -> io::Result<String> {
+    let read = |path: &str| {
+        println!("cargo::rerun-if-changed={path}");
+        fs::read_to_string(path).map_err(|why| format!("{path}: {why}"))
+    };
+    let mut all = Vec::new();
+    for (slug, lab) in labs()? {
+        let file = lab.join("code.md");
+        if file.exists() {
+            match generate::code(&slug, &fs::read_to_string(&file)?, read) {
+                Ok(code) => all.push(code),
+                Err(why) => println!("cargo::error={}: {why}", file.display()),
+            }
+        }
+    }
+    Ok(format!("&[{}]", all.join(",\n")))
+}
+
+/// The folders of all chapters, each with the slug that a lab in it has.
+fn labs() -> io::Result<Vec<(String, PathBuf)>> {
+    let mut labs = Vec::new();
+    for chapter in folders(Path::new(CHAPTERS))? {
+        for lab in folders(&chapter.join("src"))? {
+            let slug = lab.file_name().unwrap_or_default().to_string_lossy().replace('_', "-");
+            labs.push((slug, lab));
+        }
+    }
+    Ok(labs)
 }
 
 /// The folders in a folder, by name.

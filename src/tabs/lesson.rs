@@ -1,5 +1,6 @@
 //! The text of a lab, with pictures of its story.
 
+use super::code::code;
 use super::illustration::illustration;
 use crate::shell::route::Route;
 use crate::terms::Explainer;
@@ -9,7 +10,7 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
-/// What it is, why, when and when not, what can go wrong, trade-offs, what is modelled, sources. A
+/// What it is, why, when and when not, what can go wrong, trade-offs, the code, what is modelled, sources. A
 /// term is explained where the lesson has it first.
 pub fn lesson(lab: LabRef) -> Html {
     let lesson = &lab.0.lesson;
@@ -30,6 +31,7 @@ pub fn lesson(lab: LabRef) -> Html {
         .child(list("When not to", lesson.when_not))
         .child(list("What can go wrong", lesson.wrong))
         .child(list("Trade-offs", lesson.trade_offs))
+        .maybe(code(lab, &terms))
         .child(list("Modelled here", lesson.modelled))
         .child(list("Not modelled", lesson.not_modelled))
         .child(afterwards(lab, &terms))

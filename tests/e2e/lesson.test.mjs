@@ -1,4 +1,4 @@
-// The story's pictures in a lesson.
+// The story's pictures in a lesson, and its code.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -45,5 +45,36 @@ test("on a dark phone a picture has a name, fits, and takes no focus", async () 
     .evaluateAll((all) => all.map((it) => (it.focus(), document.activeElement === it)));
   assert.ok(focused.length > 0 && !focused.includes(true), `${focused}`);
   assert.deepEqual(await violations(page, ".lesson"), []);
+  await close();
+});
+
+for (const slug of ["hash-ring", "snowflake", "two-phase-commit", "blocking-queue", "chat", "cdn"]) {
+  test(`the code of ${slug} has a note for each marked line, and a note leads to its failure`, async () => {
+    const { page, complaints, close } = await newTab();
+    await openLesson(page, slug);
+    await page.getByRole("heading", { name: "The code", exact: true }).waitFor();
+    const lines = (await page.locator(".excerpt pre").allTextContents()).join("").trim().split("\n");
+    assert.ok(lines.length >= 20 && lines.length <= 50, `${lines.length} lines`);
+    const links = page.locator(".excerpt-note > a");
+    assert.equal(await links.count(), await page.locator(".excerpt mark").count());
+    await links.last().click();
+    await page.getByRole("tab", { name: "Play", selected: true }).waitFor();
+    await page.locator(".laws li", { hasText: ": violated" }).first().waitFor();
+    await page.goBack();
+    await links.last().waitFor();
+    assert.deepEqual(complaints, []);
+    await close();
+  });
+}
+
+test("on a phone the code scrolls within its box, and is legible in both themes", async () => {
+  const { page, close } = await newTab({ viewport: { width: 390, height: 844 } });
+  await openLesson(page, "blocking-queue");
+  assert.match(await page.locator(".excerpt mark").first().textContent(), /^ +while /);
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+  for (const colorScheme of ["light", "dark"]) {
+    await page.emulateMedia({ colorScheme });
+    assert.deepEqual(await violations(page, ".excerpt"), []);
+  }
   await close();
 });

@@ -3,6 +3,7 @@
 #[macro_use]
 mod runner;
 
+mod code_notes;
 mod coverage;
 mod grids;
 mod guides;
@@ -29,6 +30,7 @@ mod words;
 
 fn main() {
     let modules = [
+        code_notes::tests(),
         coverage::guards::tests(),
         coverage::laws::tests(),
         coverage::mistakes::tests(),
