@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { smallTexts, violations } from "./support/axe.mjs";
 import { effectsDone } from "./support/chromium.mjs";
-import { openServers } from "./support/lab.mjs";
+import { openServers, preset } from "./support/lab.mjs";
 import { begin } from "./support/searches.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -214,5 +214,16 @@ test("two crashes and two losses are proved in the tab", async () => {
   // As the unit test has it.
   assert.match(await page.locator(".check-report").innerText(), /proved for the small system: holds in all 100,344 states/);
   assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("a coordinator that restarts with an empty log has forgotten its decision", async () => {
+  const { page, close } = await newTab();
+  await openServers(page, site);
+  await preset(page, "Commits before logging");
+  await goTo(page, 15);
+  assert.equal(await says(page, "Coordinator"), "all yes: commit");
+  await goTo(page, 17);
+  assert.equal(await says(page, "Coordinator"), "restarted: forgot its commit");
   await close();
 });

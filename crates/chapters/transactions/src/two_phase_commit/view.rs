@@ -85,10 +85,16 @@ fn board(source: &Source<'_, TwoPhase>, shown: &Shown) -> Board {
             _ => {}
         }
     }
-    let mut has_restarted = false;
+    let (mut has_restarted, mut decision) = (false, None::<Outcome>);
     for fact in source.facts() {
         match *fact {
-            Fact::Restarted(COORDINATOR) => has_restarted = true,
+            Fact::Restarted(COORDINATOR) => {
+                has_restarted = true;
+                if let Some(lost) = decision.filter(|_| board.parts[0].records.is_empty()) {
+                    board.parts[0].status =
+                        (Colour::Lost, ["restarted: forgot its ", lost.word()].concat());
+                }
+            }
             Fact::Sent(Envelope { message: Message::Prepare(number), .. }) if number == order => {
                 (board.phase, has_restarted) = (1, false);
             }
@@ -111,6 +117,7 @@ fn board(source: &Source<'_, TwoPhase>, shown: &Shown) -> Board {
                 board.parts[usize::from(node)].status = (Colour::Lost, "aborted alone".to_owned());
             }
             Fact::News(_, News::Decided(number, outcome, why)) if number == order => {
+                decision = Some(outcome);
                 decided(&mut board, outcome, why);
             }
             _ => {}
