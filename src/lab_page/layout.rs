@@ -231,9 +231,11 @@ impl LabPage {
         self.still(Part::Knobs(ctx.props().lab, reading.knobs.clone(), reading.fixed.clone(), only))
     }
 
-    /// What a reader of the screen hears.
+    /// What a reader of the screen hears of the simulated run. *For real* and the lesson do not show that run.
     fn said(&self) -> Tag {
-        tag!(p, class: "unseen", "aria-live": "polite").text(self.show.said.clone())
+        let is_shown = !matches!(self.show.tab, Tab::Real | Tab::Lesson);
+        tag!(p, class: "unseen", "aria-live": "polite")
+            .text(is_shown.then(|| self.show.said.clone()))
     }
 
     pub(super) fn still(&self, part: Part) -> Html {
