@@ -59,8 +59,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("shards=4&virtual-nodes=30&points=seed&seed=4c49&lookups=0")],
         Look::Stage,
-        "Give each shard 30 points, called virtual nodes. Its long and short arcs cancel out. Now \
-         each shard holds about a quarter of the keys.",
+        "Give each shard 30 points, called virtual nodes. Long and short arcs cancel out, so \
+         each shard holds about a quarter of all keys. The twelve shown are a new sample.",
     ),
     Stop::new(
         &[

@@ -19,8 +19,8 @@ const CHECK: &[CheckQuestion] = &[
     .of(SMALL, "restart=remembers")
     .with_budgets("movements=1&crashes=1")
     .with_cures(&[
-        Cure::new("A worker refuses while its clock is behind its last id", "policy=reset")
-            .between("If the worker refuses", "If it resets the sequence"),
+        Cure::new("A worker keeps its sequence while its clock is behind", "policy=reset")
+            .between("If a refusal changes nothing", "If it resets the sequence"),
         Cure::new("A worker keeps its last id on disk", "restart=forgets")
             .between("With the last id on disk", "With the last id in memory"),
         Cure::new("Each worker id is unique", "numbers=alike")

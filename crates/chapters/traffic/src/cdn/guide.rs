@@ -81,8 +81,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("six-edges"), Reaches("loads", 126.0), Skip, PACE, Reaches("loads", 135.0)],
         Look::Stage,
-        "A real CDN has edges all over the world, each with the popular objects. The share of hits, the hit ratio, \
-         is high. Only misses travel to the origin.",
+        "A real CDN has edges worldwide. Each square is a cached object: “2f” is page 2 in French. The share of \
+         hits, the hit ratio, is high. Only misses reach the origin.",
     ),
 ];
 

@@ -103,16 +103,20 @@ pub fn is_pending(frame: &Frame<'_, Chat>, (who, nth): Name) -> bool {
     frame.state.person(who).member.pending().any(|pending| pending.said.nth == nth)
 }
 
-/// Whether a recent message is on its way to a server, in a server's memory, or in the log.
-pub fn exists(frame: &Frame<'_, Chat>, wanted: Name) -> bool {
-    let travels = frame.agenda.iter().any(|booked| match &booked.event {
+/// Whether a copy of a message is on its way to a server.
+pub fn travels(frame: &Frame<'_, Chat>, wanted: Name) -> bool {
+    frame.agenda.iter().any(|booked| match &booked.event {
         Event::Up(who, _, Ask::Say(say)) | Event::Late(who, _, say) => {
             (*who, say.said.nth) == wanted
         }
         _ => false,
-    });
+    })
+}
+
+/// Whether a recent message is on its way to a server, in a server's memory, or in the log.
+pub fn exists(frame: &Frame<'_, Chat>, wanted: Name) -> bool {
     let mut stored = frame.state.stream(wanted.0).rev().take(RECENT);
-    travels || frame.state.waits(wanted) || stored.any(|name| name == wanted)
+    travels(frame, wanted) || frame.state.waits(wanted) || stored.any(|name| name == wanted)
 }
 
 /// The facts since the latest message was written, the latest first.

@@ -177,6 +177,9 @@ impl Pane<'_> {
         let caught_up = format!("caught up to offset {}", seen.map_or(0, |seen| seen.seq));
         let words = match mark {
             Mark::Plain if !is_own => return None,
+            Mark::Plain if conversation::travels(self.frame, name) => {
+                ["one copy stored, one in flight", "one copy stored", "stored"]
+            }
             Mark::Plain => ["acknowledged", "stored", ""],
             Mark::CaughtUp => [&caught_up, "caught up", ""],
             Mark::Deduplicated => ["resent, but stored only once", "resent, stored once", "once"],

@@ -147,7 +147,7 @@ pub fn trouble(shown: &Shown, layout: &Layout, place: usize) -> Tag {
             (tick.at(0.5, 0.0).moved(0.0, 11.0), same.len().min((tick.width / 14.0) as usize));
         let one =
             |nth: usize| cross(at.moved(14.0 * nth as f64 - 7.0 * (count - 1) as f64, 0.0), 9.0);
-        let words = label(at.moved(0.0, 15.0), "no id").size(Size::Small).colour(Colour::Lost);
+        let words = label(at.moved(0.0, 15.0), "refused").size(Size::Small).colour(Colour::Lost);
         let is_said = lane.status.is_none() && words.width() + 4.0 < tick.width;
         Some(tag!(g).children((0..count).map(one)).maybe(is_said.then_some(words)))
     };
