@@ -94,7 +94,9 @@ fn the_workflow_fails_a_pull_request_only_for_what_it_adds() {
 
 #[test]
 fn size_prints_a_design_or_names_the_limit() {
-    let problem = |key| format!("size crates/chapters/whiteboard/problems/{key}.toml");
+    let folder = tempfile::tempdir().unwrap();
+    run(&format!("problems {}", folder.path().display()));
+    let problem = |key| format!("size {}/{key}.toml", folder.path().display());
     let (code, out, err) = run(&problem("tickets"));
     assert!(code == 0 && err.contains("2,000 calls a second × 4 ms = 8 busy cores"), "{err}");
     assert_eq!(design::Design::read(&out).unwrap().parts[0].machines(), 5);
