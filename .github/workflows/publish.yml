@@ -36,6 +36,8 @@ jobs:
     env:
       # Where the newest release is; previews on other sites name it.
       FAULTLINE_SITE_URL: ${{ vars.FAULTLINE_SITE_URL || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
+      # The manual links to the source code of this release.
+      FAULTLINE_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.sha }}/
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

@@ -8,6 +8,9 @@ pub const TARGET: &str = "wasm32-unknown-unknown";
 /// Names the address under which the site will be published, for previews on other sites.
 pub const SITE_URL: &str = "FAULTLINE_SITE_URL";
 
+/// The variable with the address of the repository's files, for the manual's links to them.
+pub const SOURCE_URL: &str = "FAULTLINE_SOURCE_URL";
+
 /// The compiled programs.
 #[derive(Debug, Clone)]
 pub struct Programs {

@@ -141,8 +141,8 @@ pub fn listed(front: &str, labs: &[Lab]) -> Result<String> {
 }
 
 /// The sitemap of a site at this address, which ends with a slash.
-pub fn sitemap(address: &str, labs: &[Lab]) -> String {
-    let folders = [String::new()].into_iter().chain(labs.iter().map(Lab::folder));
+pub fn sitemap(address: &str, labs: &[Lab], manual: Vec<String>) -> String {
+    let folders = [String::new()].into_iter().chain(labs.iter().map(Lab::folder)).chain(manual);
     let pages: String =
         folders.map(|it| format!("<url><loc>{address}{it}</loc></url>\n")).collect();
     format!(
@@ -160,7 +160,7 @@ fn fill(html: &mut String, start: &str, end: &str, with: &str) -> Result<()> {
     Ok(())
 }
 
-fn escaped(text: &str) -> String {
+pub fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
@@ -203,7 +203,8 @@ mod tests {
     fn front_page_and_sitemap_name_each_lab() {
         let front = listed(FRONT, &[lab()]).unwrap();
         assert!(front.contains("<a href=\"lab/a-lab/\">R + W &gt; N</a> &lt;b&gt;"), "{front}");
-        let map = sitemap("https://example.org/f/", &[lab()]);
+        let map = sitemap("https://example.org/f/", &[lab()], vec!["docs/a.html".into()]);
+        assert!(map.contains("<loc>https://example.org/f/docs/a.html</loc>"));
         assert!(map.contains("<loc>https://example.org/f/</loc>"));
         assert!(map.contains("<loc>https://example.org/f/lab/a-lab/</loc>"));
     }

@@ -16,6 +16,8 @@ mod forward;
 #[cfg(feature = "bind")]
 mod lab_page;
 #[cfg(feature = "bind")]
+mod manual;
+#[cfg(feature = "bind")]
 mod offline;
 #[cfg(feature = "bind")]
 mod page;
@@ -26,6 +28,6 @@ mod site;
 #[cfg(feature = "bind")]
 mod tag;
 
-pub use compile::{Build, Programs, SITE_URL, TARGET};
+pub use compile::{Build, Programs, SITE_URL, SOURCE_URL, TARGET};
 #[cfg(feature = "bind")]
 pub use site::{bundle, finish_trunk};

@@ -68,7 +68,7 @@ pub fn write(root: &Path, site: &Path) -> Result<String> {
     Ok(page.split_inclusive('\n').filter(|line| is_needed(line.trim())).collect())
 }
 
-fn read(root: &Path, file: &str) -> Result<String> {
+pub fn read(root: &Path, file: &str) -> Result<String> {
     fs::read_to_string(root.join(file)).with_context(|| format!("could not read {file}"))
 }
 

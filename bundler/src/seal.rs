@@ -29,17 +29,22 @@ pub struct Published {
 
 /// The address under which the site will be published, with a slash at its end, where that is known.
 pub fn address() -> Result<Option<String>> {
-    env::var(SITE_URL).ok().filter(|it| !it.is_empty()).as_deref().map(checked).transpose()
+    address_in(SITE_URL)
 }
 
-fn checked(address: &str) -> Result<String> {
+/// The address that a variable has, with a slash at its end.
+pub fn address_in(variable: &str) -> Result<Option<String>> {
+    env::var(variable).ok().filter(|it| !it.is_empty()).map(|it| checked(variable, &it)).transpose()
+}
+
+fn checked(variable: &str, address: &str) -> Result<String> {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-._~:/%".contains(c);
     let is_absolute = ["https://", "http://"].iter().any(|scheme| {
         address.strip_prefix(scheme).is_some_and(|rest| rest.starts_with(char::is_alphanumeric))
     });
     if !is_absolute || !address.chars().all(is_plain) {
         bail!(
-            "{SITE_URL} is `{address}`; it takes an address such as https://example.org/faultline/"
+            "{variable} is `{address}`; it takes an address such as https://example.org/faultline/"
         );
     }
     Ok(format!("{}/", address.trim_end_matches('/')))
@@ -168,7 +173,7 @@ mod tests {
     #[test]
     fn a_page_whose_address_is_known_names_its_picture_absolutely() {
         for address in ["https://example.org/faultline", "https://example.org/faultline/"] {
-            let page = checked(address).unwrap();
+            let page = checked(SITE_URL, address).unwrap();
             let published = Published { picture: format!("{page}preview.jpg"), page };
             let sealed = seal(ANCHOR, Some(&published)).unwrap();
             assert!(sealed.contains(
@@ -185,7 +190,7 @@ mod tests {
         for address in
             ["example.org", "/faultline/", "https://", "https://a/\"><script>", "ftp://a"]
         {
-            let error = checked(address).unwrap_err().to_string();
+            let error = checked(SITE_URL, address).unwrap_err().to_string();
             assert!(error.starts_with(&format!("{SITE_URL} is `{address}`; it takes")), "{error}");
         }
     }

@@ -8,10 +8,10 @@ use sha2::{Digest, Sha256};
 
 use crate::lab_page::{self, Lab};
 use crate::seal::Published;
-use crate::{Build, Programs, bind, edge_worker, editor, forward, offline, page, seal};
+use crate::{Build, Programs, bind, edge_worker, editor, forward, manual, offline, page, seal};
 
 /// The picture of a preview, where a page has none of its own.
-const PREVIEW: &str = "preview.jpg";
+pub const PREVIEW: &str = "preview.jpg";
 
 /// Makes the site in an empty folder, of what cargo has left below its target folder. With `labs`, a file
 /// with what the program `lab_pages` prints, each lab there gets a static page. The addresses of the others
@@ -50,8 +50,9 @@ pub fn bundle(
     }
     let front = if labs.is_empty() { html } else { lab_page::listed(&html, &labs)? };
     write_page(&front, "", PREVIEW, site)?;
+    let manual = manual::write_all(root, site)?;
     if let Some(address) = address {
-        fs::write(site.join("sitemap.xml"), lab_page::sitemap(&address, &labs))?;
+        fs::write(site.join("sitemap.xml"), lab_page::sitemap(&address, &labs, manual))?;
     }
     let editor = editor::copy(root, target, site)?;
     let column = lab_page::roots(site)?.remove(editor::COLUMN).unwrap_or_default();
@@ -64,14 +65,19 @@ pub fn bundle(
 
 /// Seals a page, and puts it into a folder of the site.
 fn write_page(html: &str, folder: &str, picture: &str, site: &Path) -> Result<()> {
-    let published = seal::address()?
-        .map(|site| Published { page: [&site, folder].concat(), picture: site + picture });
     fs::create_dir_all(site.join(folder))?;
-    Ok(fs::write(site.join(folder).join(page::FILE), seal::seal(html, published.as_ref())?)?)
+    Ok(fs::write(site.join(folder).join(page::FILE), sealed(html, folder, picture)?)?)
 }
 
-/// Does to a site that Trunk has made what Trunk cannot: it gets the edge worker, the editor and the labs'
-/// addresses, and the page of a release its content security policy.
+/// Seals the page that has this address within the site.
+pub fn sealed(html: &str, address: &str, picture: &str) -> Result<String> {
+    let published = seal::address()?
+        .map(|site| Published { page: [&site, address].concat(), picture: site + picture });
+    seal::seal(html, published.as_ref())
+}
+
+/// Does to a site that Trunk has made what Trunk cannot: it gets the edge worker, the editor, the manual and
+/// the labs' addresses, and the page of a release its content security policy.
 ///
 /// # Errors
 /// When the folder holds no site of Trunk's.
@@ -84,6 +90,7 @@ pub fn finish_trunk(root: &Path, target: &Path, is_release: bool, site: &Path) -
     }
     editor::copy(root, target, site)?;
     forward::write_all(root, site)?;
+    manual::write_all(root, site)?;
     fs::copy(Programs::in_target(target, Build::Whole).edge_worker, site.join(edge_worker::NAME))?;
     edge_worker::name(site)
 }

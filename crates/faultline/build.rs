@@ -18,7 +18,7 @@ use flate2::write::GzEncoder;
 const PACK: &str = "FAULTLINE_PACK";
 
 /// What the site is made of.
-const INPUTS: [&str; 18] = [
+const INPUTS: [&str; 21] = [
     "Cargo.lock",
     "Cargo.toml",
     "THIRD-PARTY.txt",
@@ -31,7 +31,10 @@ const INPUTS: [&str; 18] = [
     "crates/lesson_macro",
     "crates/libs",
     "crates/on_call",
+    "crates/whiteboard",
     "crates/widgets",
+    "docs",
+    "examples",
     "index.html",
     "package-lock.json",
     "src",

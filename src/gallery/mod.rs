@@ -1,6 +1,7 @@
 //! The gallery: four ways in, a search, and every lab once. The featured labs come first, then the chapters.
 
 mod lines;
+mod manual;
 mod search;
 mod thumb;
 mod ways_in;
@@ -48,14 +49,12 @@ impl Component for Gallery {
             let _ = THUMB.load(|_| ()).await;
             GalleryMsg::Here
         });
-        Gallery { search: Search::default(), pointed: "" }
+        Gallery { search: Search::new(ctx.link().callback(GalleryMsg::Search)), pointed: "" }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: GalleryMsg) -> bool {
+    fn update(&mut self, _: &Context<Self>, msg: GalleryMsg) -> bool {
         match msg {
-            GalleryMsg::Search(msg) => {
-                self.search.update(msg, ctx.link().callback(GalleryMsg::Search))
-            }
+            GalleryMsg::Search(msg) => self.search.update(msg),
             GalleryMsg::Point(slug) => self.pointed = slug,
             GalleryMsg::Here => {}
         }
@@ -64,7 +63,7 @@ impl Component for Gallery {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let found = self.search.found(&|lab, route| self.pointable(ctx, lab, route));
-        let hero = self.hero(ctx, found.as_ref());
+        let hero = self.hero(found.as_ref());
         let list = match found {
             Some(found) => found.results.unwrap_or_else(|| tag!(div)),
             None => self.labs(ctx),
@@ -83,7 +82,7 @@ impl Component for Gallery {
 impl Gallery {
     /// What this is, the search, the ways in, and a picture to touch. Ways and picture give way to what a
     /// search finds.
-    fn hero(&self, ctx: &Context<Self>, found: Option<&Found>) -> Tag {
+    fn hero(&self, found: Option<&Found>) -> Tag {
         let lead = tag!(p, class: "lead").text(
             "System design in your browser, by simulation, fault injection and model checking.",
         );
@@ -91,7 +90,7 @@ impl Gallery {
         let words = tag!(div, class: "hero-text")
             .child(tag!(h1).text("Play with a distributed system. Break it. Prove it."))
             .child(lead)
-            .child(self.search.field(&ctx.link().callback(GalleryMsg::Search)))
+            .child(self.search.field())
             .child(tag!(p, class: "empty", role: "status").text(status))
             .maybe(found.is_none().then(ways_in::primary));
         tag!(div, class: "hero").child(words).maybe(found.is_none().then(start).flatten())

@@ -1,6 +1,8 @@
 //! The search of the front page. Ranking, terms and results are a chunk, which comes with the first letter.
 
 use super::lines::Line;
+use super::manual::{self, Absent, Section};
+use crate::shell::browser;
 use crate::shell::css::css;
 use crate::shell::route::Route;
 use crate::shell::styles;
@@ -21,7 +23,7 @@ use yew::prelude::*;
 
 /// Draws the card of a lab, with the page that it leads to.
 type Card<'a> = &'a dyn Fn(&'static Listing, &Route) -> Tag;
-type Find = fn(&str, Card<'_>) -> Found;
+type Find = fn(&Search, Card<'_>) -> Found;
 
 static FIND: Chunk<Find> = chunk!(page_search: Find = find);
 
@@ -79,17 +81,19 @@ static PAGES: [Page; 6] = [
 ];
 
 /// The state of the search field.
-#[derive(Default)]
 pub struct Search {
     words: String,
     missing: Option<Missing>,
+    /// The search began on a page of the manual, whose sections then come first.
+    is_from_manual: bool,
+    on: Callback<SearchMsg>,
 }
 
 /// What happens to a search.
 pub enum SearchMsg {
     /// The user has typed this.
     Typed(String),
-    /// The chunk is here, or cannot be loaded.
+    /// More can be searched, or the chunk cannot be loaded.
     Loaded(Option<Missing>),
 }
 
@@ -102,12 +106,26 @@ pub struct Found {
 }
 
 impl Search {
-    /// Takes a message. `on` must lead here again.
-    pub fn update(&mut self, msg: SearchMsg, on: Callback<SearchMsg>) {
+    /// It has the words of the address, if any. `on` must lead to [`Search::update`].
+    pub fn new(on: Callback<SearchMsg>) -> Search {
+        let fragment = browser::fragment();
+        let words = fragment.split_once('?').and_then(|it| it.1.strip_prefix("manual="));
+        let words = words.and_then(|it| js_sys::decode_uri_component(it).ok());
+        let is_from_manual = words.is_some();
+        let mut search = Search { words: String::new(), missing: None, is_from_manual, on };
+        if let Some(words) = words {
+            search.update(SearchMsg::Typed(words.into()));
+        }
+        search
+    }
+
+    /// Takes a message.
+    pub fn update(&mut self, msg: SearchMsg) {
         match msg {
             SearchMsg::Typed(words) => {
                 self.words = words;
                 if FIND.here().is_none() {
+                    let on = self.on.clone();
                     spawn_local(async move {
                         on.emit(SearchMsg::Loaded(FIND.load(|_| ()).await.err()));
                     });
@@ -118,10 +136,10 @@ impl Search {
     }
 
     /// The field.
-    pub fn field(&self, on: &Callback<SearchMsg>) -> Tag {
-        tag!(input, "type": "search", "aria-label": "Search the labs", placeholder: "Search: quorum, B-tree, lock …")
+    pub fn field(&self) -> Tag {
+        tag!(input, "type": "search", "aria-label": "Search the labs and the manual", placeholder: "Search: quorum, B-tree, lock …")
             .value(self.words.clone().into())
-            .typed(on.reform(|event: InputEvent| SearchMsg::Typed(hear::input(&event).value())))
+            .typed(self.on.reform(|event: InputEvent| SearchMsg::Typed(hear::input(&event).value())))
     }
 
     /// What is found, unless the field is empty.
@@ -130,7 +148,7 @@ impl Search {
             return None;
         }
         let status = match (FIND.here(), self.missing) {
-            (Some(find), _) => return Some(find(&self.words, card)),
+            (Some(find), _) => return Some(find(self, card)),
             (None, None) => "Searching…".to_owned(),
             (None, Some(why)) => {
                 ["The search could not be loaded: ", &why.to_string(), "."].concat()
@@ -180,7 +198,7 @@ impl Hits {
         }
     }
 
-    fn status(&self) -> String {
+    fn status(&self, sections: &Result<Vec<Section>, Absent>) -> String {
         let kinds = [
             (self.pages.len(), "page"),
             (self.problems.len(), "mock interview"),
@@ -189,10 +207,20 @@ impl Hits {
         ];
         let counts = kinds.into_iter().filter(|(count, _)| *count > 0);
         let counts: Vec<_> = counts.map(|(count, kind)| counted(count as u64, kind)).collect();
-        match (counts.is_empty(), self.is_corrected) {
-            (true, _) => "Nothing has these words. Try fewer.".to_owned(),
-            (false, true) => counts.join(", ") + " with a similar spelling",
-            (false, false) => counts.join(", "),
+        let spelling = if self.is_corrected { " with a similar spelling" } else { "" };
+        let found = (!counts.is_empty()).then(|| counts.join(", ") + spelling);
+        match (found, sections.as_ref().map(Vec::len)) {
+            (None, Ok(0)) => "Nothing has these words. Try fewer.".to_owned(),
+            (None, Err(Absent::Loading)) => "Searching…".to_owned(),
+            (Some(found), Ok(0) | Err(Absent::Loading)) => found,
+            (found, Err(Absent::Failed)) => {
+                found.unwrap_or_else(|| "No lab has these words".to_owned())
+                    + ". The manual could not be loaded."
+            }
+            (found, Ok(count)) => {
+                let before = found.map(|it| it + ", ").unwrap_or_default();
+                before + &counted(count as u64, "section") + " of the manual"
+            }
         }
     }
 }
@@ -215,9 +243,13 @@ fn result(lab: &'static Listing, search: &str, card: Card<'_>) -> Tag {
         .on_click(move |_| lesson::open_at(line.stop.is_none().then_some(line.text)))
 }
 
-fn find(search: &str, card: Card<'_>) -> Found {
+fn find(state: &Search, card: Card<'_>) -> Found {
     styles::adopt(STYLE);
+    let search = state.words.as_str();
     let hits = Hits::of(search);
+    let sections = manual::find(search, state.on.reform(|()| SearchMsg::Loaded(None)));
+    let status = hits.status(&sections);
+    let sections = sections.unwrap_or_default();
     let page = |page: &&Page| {
         let link = tag!(a, href: page.route.write()).text(page.title);
         tag!(li).child(link).child(tag!(p).text(page.about))
@@ -238,10 +270,14 @@ fn find(search: &str, card: Card<'_>) -> Found {
     let section = |class: &'static str, title: &'static str, is_empty: bool| {
         tag!(section, class: class, hidden: is_empty).child(tag!(h2).text(title))
     };
+    let manual = section("found-manual", "Manual", sections.is_empty());
+    let mut manual = Some(manual::list(manual, &sections, search));
     let results = tag!(div, class: "found")
+        .maybe(manual.take_if(|_| state.is_from_manual || hits.is_corrected))
         .child(section("found-pages", "Pages", hits.pages.is_empty()).child(pages))
         .child(section("found-pages", "Mock interviews", hits.problems.is_empty()).child(problems))
         .child(section("found-labs", "Labs", hits.labs.is_empty()).child(labs))
-        .child(section("found-terms", "Terms", hits.terms.is_empty()).child(terms).maybe(more));
-    Found { status: hits.status(), results: Some(results) }
+        .child(section("found-terms", "Terms", hits.terms.is_empty()).child(terms).maybe(more))
+        .maybe(manual);
+    Found { status, results: Some(results) }
 }

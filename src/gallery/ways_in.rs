@@ -38,7 +38,10 @@ pub fn primary() -> Tag {
 
 /// The links of the masthead.
 pub fn secondary() -> Vec<Tag> {
-    let mut links = vec![tag!(a, href: Route::Teach.write()).text("Teach")];
+    let mut links = vec![
+        tag!(a, href: Route::Teach.write()).text("Teach"),
+        tag!(a, href: "docs/").text("Manual"),
+    ];
     if let Some((label, href)) = shortcut(Role::CodeJudge) {
         links.insert(0, tag!(a, href: href).text(label));
     }

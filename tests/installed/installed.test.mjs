@@ -42,6 +42,9 @@ test("the page plays a lab, its chat is there, and it ends when it is told to", 
   await page.goto(`${url}#/lab/own-protocol?story=off`);
   await page.locator(".prism-code-editor textarea").waitFor();
   await page.locator(".stage .fit svg").first().waitFor();
+  await page.goto(`${url}docs/`);
+  await page.getByRole("link", { name: "The board", exact: true }).click();
+  await page.locator("main img").first().evaluate((image) => image.decode());
   assert.deepEqual(complaints, []);
   await close();
   const [packed, plain] = await Promise.all(

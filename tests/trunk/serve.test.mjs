@@ -42,5 +42,6 @@ test("trunk serve builds a page that shows a lab and checks it in a worker", { t
   assert.equal(await page.evaluate(() => crossOriginIsolated), true);
   await page.getByRole("tab", { name: "Check" }).click();
   assert.match(await answer(page), /^Not .+, it can happen\./);
+  assert.match(await (await fetch(`${site}docs/`)).text(), /<h1>Manual/);
   assert.deepEqual(complaints, []);
 });

@@ -21,13 +21,15 @@ use crate::run;
 use crate::setup::{Packages, Toolbox};
 
 /// Everything that the site is made of.
-const INPUTS: [&str; 23] = [
+const INPUTS: [&str; 25] = [
     "Cargo.toml",
     "Cargo.lock",
     "build.rs",
     "index.html",
     "package-lock.json",
     "THIRD-PARTY.txt",
+    "docs",
+    "examples",
     "src",
     "style",
     "static",
@@ -258,11 +260,11 @@ fn make(
 }
 
 /// How the site is built, and a digest over the names and contents of all inputs, the compiler's version,
-/// the address that the page is sealed with, and whether the npm packages are here. A build may have lacked them.
+/// the addresses of site and repository, and whether the npm packages are here. A build may have lacked them.
 fn record(project: &Project, tools: &Toolbox, build: Build) -> Result<String> {
     let mut hasher = Sha256::new();
     hasher.update(run::read(tools.web_command("rustc").arg("-V"))?);
-    hasher.update(env::var_os(bundler::SITE_URL).unwrap_or_default().as_encoded_bytes());
+    hasher.update(format!("{:?}", [bundler::SITE_URL, bundler::SOURCE_URL].map(env::var_os)));
     hasher.update([u8::from(Packages::Shipped.are_here(project)?)]);
     for input in INPUTS {
         for file in files(&project.root.join(input))? {

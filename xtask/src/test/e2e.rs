@@ -32,7 +32,7 @@ const ENDING: &str = ".test.mjs";
 
 /// The files of the gate, in batches of about the same length. A file joins only in the place of another.
 const MAIN_PATHS: [&[&str]; 3] = [
-    &["labs_open", "lab", "hash_ring", "snowflake", "two_phase_commit", "queue_model"],
+    &["labs_open", "lab", "hash_ring", "snowflake", "two_phase_commit", "queue_model", "manual"],
     &["interview", "interview_board", "on_call", "chat_model", "chat_real", "cdn", "cdn_real"],
     &[
         "whiteboard",

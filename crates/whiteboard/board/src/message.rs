@@ -4,6 +4,7 @@ use design::Design;
 use std::rc::Rc;
 use web_sys::File;
 use whiteboard_editor::hub::{Status, ToEditor};
+use whiteboard_editor::manual::Section;
 use whiteboard_editor::traces::Next;
 use widgets::tag::Tag;
 use yew::Callback;
@@ -76,6 +77,8 @@ pub enum Notice {
     /// It goes by itself.
     Brief(&'static str),
     Failure(String),
+    /// A design with a mistake, and where the manual has the rule.
+    Refusal(String, Section),
     /// A link to copy by hand.
     Link(String),
 }

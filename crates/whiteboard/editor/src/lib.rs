@@ -18,6 +18,7 @@ mod history;
 pub mod hub;
 #[cfg(feature = "view")]
 pub mod library;
+pub mod manual;
 mod menu;
 #[cfg(feature = "view")]
 pub mod my_designs;

@@ -3,6 +3,7 @@
 //! The text area lies over an unseen copy of its lines. The copy wraps as the text does, so it gives the height, the
 //! places of the numbers and the marks of the mistakes, and nothing has to be measured or scrolled by a script.
 
+use crate::manual::Section;
 use design::Mistake;
 use web_sys::HtmlTextAreaElement;
 use widgets::tag;
@@ -46,14 +47,14 @@ pub fn text_editor(
     );
     let typed =
         on_text.reform(|it: InputEvent| it.target_unchecked_into::<HtmlTextAreaElement>().value());
-    let said = mistakes.iter().map(|Mistake { line, message, .. }| match line {
-        Some(line) => format!("Line {line}: {message}"),
-        None => message.clone(),
+    let said = mistakes.iter().map(|Mistake { line, message, .. }| {
+        let place = line.map(|line| format!("Line {line}: ")).unwrap_or_default();
+        tag!(p).text(place + message + " ").child(Section::of_line(&text, *line).link())
     });
     tag!(div, class: "text-editor")
         .child(
-            tag!(div, class: "text-editor-sheet").child(copy).child(area.value(text).typed(typed)),
+            tag!(div, class: "text-editor-sheet").child(copy).child(area.value(text.clone()).typed(typed)),
         )
-        .child(tag!(div, id: "text-editor-problem", role: "status", tabindex: mistakes.first().map(|_| "0")).children(said.map(|words| tag!(p).text(words))))
+        .child(tag!(div, id: "text-editor-problem", role: "status", tabindex: mistakes.first().map(|_| "0")).children(said))
         .into()
 }

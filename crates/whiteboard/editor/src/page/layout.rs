@@ -5,6 +5,7 @@ use crate::board::Board;
 use crate::files;
 use crate::hub::ToEditor;
 use crate::library::DESIGNS;
+use crate::manual::DESIGN_FILE;
 use crate::menu;
 use crate::text_editor::text_editor;
 use crate::viewpoint::Menu;
@@ -220,8 +221,9 @@ impl Drawing<'_> {
             Some((text, problem)) => (text.clone(), Some(problem)),
             None => (self.editor.history.present().text.clone(), None),
         };
-        let note = "The last text without a mistake counts. An edit on the board changes only its own lines.";
-        tag!(div).child(head).child(tag!(p, class: "editor-note").text(note)).child(text_editor(
+        let note = "The last text without a mistake counts. An edit on the board changes only its own lines. ";
+        let note = tag!(p, class: "editor-note").text(note).child(DESIGN_FILE.link());
+        tag!(div).child(head).child(note).child(text_editor(
             "The design as text",
             text.into(),
             problem.map_or(&[], Vec::as_slice),

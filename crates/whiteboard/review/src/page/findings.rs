@@ -3,6 +3,7 @@
 use crate::listing::{Listing, Phase};
 use design::Design;
 use design_review::{CAVEAT, Change, Finding, Fix, Fixing, Survived};
+use whiteboard_editor::manual::{EXPERIMENTS, FINDINGS, Section};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Callback, Html, MouseEvent};
@@ -69,7 +70,7 @@ pub fn scope(listing: &Listing, accepted: Tag) -> Tag {
             format!("Not tried: {}", report.not_tried.join(", ")),
             report.not_tried.clone(),
         ))
-        .child(tag!(small).text(CAVEAT))
+        .child(tag!(small).text(CAVEAT).text(" ").child(EXPERIMENTS.link()))
 }
 
 /// A text in which no line ends between a number and the word after it.
@@ -120,7 +121,7 @@ impl Rows<'_> {
                         finding.member_lines().into_iter().map(|line| tag!(li).text(line)),
                     ),
                 )
-                .child(tag!(p).text(unbroken(&finding.why)))
+                .child(tag!(p).text(unbroken(&finding.why) + " ").child(FINDINGS.link()))
                 .child(fold("", "Other faults that show it".to_owned(), finding.also.clone()))
                 .child(self.stage.clone())
                 .child(self.fixing(&finding.fix))
@@ -172,6 +173,9 @@ impl Rows<'_> {
                 tag!(a, href: format!("#/lab/{}", change.lab), target: "_blank", rel: "noopener")
                     .text(format!("Lab: {}", change.pattern))
             });
+        let recipes = (0..fix.changes.len())
+            .filter(|&nth| is_first(nth, |it| Section::recipe(it.pattern).map_or("", |it| it.0)))
+            .filter_map(|nth| Section::recipe(fix.changes[nth].pattern).map(Section::link));
         let (cost, p99) = fix.price();
         [
             tag!(h4).text(format!("Fix: {}", fix.name)),
@@ -191,7 +195,7 @@ impl Rows<'_> {
                 .text(fix.warnings().join(" ")),
             tag!(div, class: "review-actions")
                 .child(tag!(button, class: "go").text("Apply fix").clicked(self.on_apply.clone()))
-                .child(tag!(div).children(labs)),
+                .child(tag!(div).children(labs).children(recipes)),
         ]
     }
 }
