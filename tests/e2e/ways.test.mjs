@@ -51,7 +51,7 @@ for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
     assert.ok(await isInView(page.locator(".drag-handle")));
     assert.ok(await isInView(page.getByLabel("Search the labs")));
     const inView = (links) => links.filter((link) => link.getBoundingClientRect().bottom <= innerHeight).map((link) => link.text);
-    assert.deepEqual(await page.locator(":is(.tools, main) a").evaluateAll(inView), ["Protocols", "Teach", ...WAYS]);
+    assert.deepEqual(await page.locator(":is(.tools, main) a").evaluateAll(inView), ["Protocols", "Teach", "Manual", ...WAYS]);
     assert.equal(await link(page, "Learn a concept").getAttribute("href"), "#/lab/hash-ring");
     assert.equal(await link(page, "Protocols").getAttribute("href"), "#/lab/own-protocol?tab=play");
     await assertLabs(page);
