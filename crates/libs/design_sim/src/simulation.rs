@@ -17,6 +17,13 @@ pub fn client(id: u32) -> &'static str {
     CLIENTS[(id % LANES) as usize]
 }
 
+pub const SECOND: u64 = 1_000_000_000;
+
+/// Seconds as `1:05`.
+pub fn clock(seconds: u32) -> String {
+    format!("{}:{:02}", seconds / 60, seconds % 60)
+}
+
 /// A design that can be simulated.
 #[derive(Clone, Debug)]
 pub struct Simulation {

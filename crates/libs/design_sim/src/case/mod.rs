@@ -11,6 +11,7 @@ pub mod review;
 mod shift;
 mod verbs;
 
+pub use crate::simulation::{SECOND, clock};
 pub use causes::{CAUSES, Cause};
 pub use changes::Change;
 pub use menu::{Choice, Control};
@@ -24,7 +25,6 @@ use crate::plan::{FlowId, Operation, PartId, nanos};
 use crate::simulation::Simulation;
 use design::Command;
 
-pub const SECOND: u64 = 1_000_000_000;
 /// Each move of a shift costs its review up to two runs.
 pub const MOVES_MAX: usize = 24;
 
@@ -78,11 +78,6 @@ pub struct Case {
     pub labs: Vec<String>,
     /// The task to mend the design.
     pub prevention: Option<Simulation>,
-}
-
-/// Seconds as `1:05`.
-pub fn clock(seconds: u32) -> String {
-    format!("{}:{:02}", seconds / 60, seconds % 60)
 }
 
 impl Case {

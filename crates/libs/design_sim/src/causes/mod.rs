@@ -13,7 +13,6 @@ pub(crate) mod scene;
 
 pub use outage::outage;
 
-use crate::case::{SECOND, clock};
 use crate::engine::State;
 use crate::gauges::bottleneck::{Bottleneck, Cause};
 use crate::gauges::incidents::Incident;
@@ -21,6 +20,7 @@ use crate::gauges::recovery::Ailment;
 use crate::gauges::{Tally, cost};
 use crate::goals::{self, Goal};
 use crate::plan::{OpId, PartId, nanos};
+use crate::simulation::{SECOND, clock};
 use crate::simulation::{Simulation, kind_label};
 use scene::Scene;
 
