@@ -20,8 +20,7 @@ use crate::gauges::recovery::Ailment;
 use crate::gauges::{Tally, cost};
 use crate::goals::{self, Goal};
 use crate::plan::{OpId, PartId, nanos};
-use crate::simulation::{SECOND, clock};
-use crate::simulation::{Simulation, kind_label};
+use crate::simulation::{SECOND, Simulation, clock, kind_label};
 use scene::Scene;
 
 use crate::system::trace::{Lack, Trace};

@@ -239,8 +239,8 @@ impl Engine<'_> {
             .assert_are(open, "each call of an op is open, or has ended once");
 
         let open = observer.requests.iter().filter(|(_, request)| request.answer == Outcome::Open);
-        let (counted, sent) =
-            (tally.all_flows().ended() + open.count() as u64, u64::from(observer.sent));
+        let ended: u64 = tally.flows.iter().map(|flow| flow.ended() + flow.excess).sum();
+        let (counted, sent) = (ended + open.count() as u64, u64::from(observer.sent));
         // Polls, probes, a user’s earlier tries and the links of a crawl are requests that no flow counts.
         let has_uncounted = |source: &Source| {
             source.crawl.is_some()
