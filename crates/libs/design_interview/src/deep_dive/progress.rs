@@ -51,7 +51,7 @@ pub enum Stake {
     /// Format 1: one point for the design, whatever help it took.
     #[default]
     Flat,
-    /// [`FIX_POINTS`], less one for the hint and for each failed check.
+    /// `FIX_POINTS`, less one for the hint and for each failed check.
     Fix,
     /// No requirement of the problem demands a fix.
     Nothing,
