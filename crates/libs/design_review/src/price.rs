@@ -1,9 +1,10 @@
-//! The errors that a fix adds. A timeout, for one, fails requests that would only have been slow.
+//! The errors and the latency that a fix adds. A timeout, for one, fails requests that would only have been slow.
 
 use crate::baseline::{Baseline, SEED};
 use crate::experiments::{self, Experiment, SHORT};
 use crate::report::StallErrors;
 use crate::schedule::{Task, Trials, join};
+use crate::trial::Observation;
 use crate::{survey, wiring};
 use design::{Design, Setting};
 
@@ -12,13 +13,25 @@ const NOTABLE: f64 = 0.1;
 /// The events of a run that counts rare errors.
 const SAMPLE_EVENTS: f64 = 300_000.0;
 
-/// The greatest rise of a flow's error rate without a fault.
-pub async fn without_fault(trials: &Trials, before: &Baseline, after: &Baseline) -> f64 {
+/// The greatest rise of a flow's p99 between two runs, in milliseconds.
+pub fn added_p99(before: &Observation, after: &Observation) -> f64 {
+    let added = before.totals.iter().zip(&after.totals).map(|((counts, old), (_, new))| {
+        // The p99 of n requests varies by about 2 / √n of itself, so a smaller difference is chance.
+        let is_notable = (new - old).abs() * counts.ended().sqrt() > 6.0 * old.min(*new);
+        if is_notable { new - old } else { 0.0 }
+    });
+    (added.fold(f64::MIN, f64::max) * 10.0).round() / 10.0
+}
+
+/// The greatest rise of a flow's p99, and of its error rate, without a fault.
+pub async fn without_fault(trials: &Trials, before: &Baseline, after: &Baseline) -> (f64, f64) {
     let timeouts = |baseline: &Baseline| {
         Vec::from_iter(baseline.design.steps().filter_map(|step| step.options.timeout))
     };
-    // Few healthy calls pass a new timeout, so only a long run shows them.
-    let runs = if timeouts(before) == timeouts(after) {
+    // Few healthy calls pass a new timeout, so only a long run shows them. It must also confirm a change of p99, which
+    // in a short run rests on two or three requests.
+    let keeps_p99 = added_p99(&before.run, &after.run) == 0.0;
+    let runs = if keeps_p99 && timeouts(before) == timeouts(after) {
         vec![before.run.clone(), after.run.clone()]
     } else {
         let seconds = ((SAMPLE_EVENTS / before.events_a_second()) as u32)
@@ -31,7 +44,8 @@ pub async fn without_fault(trials: &Trials, before: &Baseline, after: &Baseline)
         join(vec![long(before), long(after)]).await
     };
     let flows = runs[0].totals.iter().zip(&runs[1].totals);
-    flows.map(|((old, _), (new, _))| new.error_rate() - old.error_rate()).fold(0.0, f64::max)
+    let errors = flows.map(|((old, _), (new, _))| new.error_rate() - old.error_rate());
+    (if keeps_p99 { 0.0 } else { added_p99(&runs[0], &runs[1]) }, errors.fold(0.0, f64::max))
 }
 
 /// For each flow, the requests that a stall fails, as a share of those that are sent during it.

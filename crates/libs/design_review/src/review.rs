@@ -328,7 +328,7 @@ impl Shared {
                     .flat_map(|outcome| &outcome.experiment)
                     .any(|tried| tried.blocks() && tried.part == stall.part)
             };
-            fix.errors =
+            (fix.p99, fix.errors) =
                 price::without_fault(problem.trials, &subject.baseline, &repair.baseline).await;
             fix.stall =
                 price::in_stall(problem.trials, &subject.baseline, &repair.baseline, &is_tried)

@@ -76,7 +76,7 @@ const PSYCOPG: Library = (
              server",
     )],
 );
-const REQUESTS: Library = ("requests 2.34", &http(0, "`requests.get(…, timeout={s})`"));
+const REQUESTS: Library = ("requests 2.34", &http(0, "`timeout={s}` in each call of `requests`"));
 const REDIS_PY: Library =
     ("redis-py 8.2", &[(CacheTimeout, 5 * SECOND, "`Redis.from_url(…, socket_timeout={s})`")]);
 const UVICORN: Library = ("uvicorn 0.58", &[(Threads, ASYNC, "")]);

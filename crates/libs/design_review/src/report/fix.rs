@@ -120,7 +120,7 @@ pub struct Change {
 }
 
 impl Change {
-    /// What follows its edit: “: `requests.get(…, timeout=1)`”, or nothing.
+    /// What follows its edit: “: `httpx.AsyncClient(timeout=1)`”, or nothing.
     pub fn how(&self) -> String {
         if self.settings.is_empty() {
             String::new()

@@ -2,7 +2,7 @@
 
 use super::harness::{Subject, block_on, small};
 use crate::report::Resource;
-use crate::{capacity, wording};
+use crate::{capacity, price, wording};
 
 fn subject(flow: &str, steps: &str, more: &str) -> Subject {
     Subject::new(&small(flow, steps, more))
@@ -90,4 +90,31 @@ fn what_a_rate_limit_usually_refuses_does_not_halve_an_outage() {
     let limited = subject("rate = 40", "limit 20/s, work 1ms", "parts.api = { kind = 'service' }");
     let symptom = limited.first(&|_| true).unwrap();
     assert_eq!(wording::harm(&symptom), "down for 12 s");
+}
+
+#[test]
+fn a_price_has_the_latency_that_a_change_adds_and_no_noise() {
+    let added = |rate: u32, replicas: u32, work: &str| {
+        let [before, after] = [(0, "100ms"), (replicas, work)].map(|(replicas, work)| {
+            Subject::new(&format!(
+                "format = 1
+                parts.api = {{ kind = 'service', stack = 'flask', instances = 2, threads = 8 }}
+                parts.db = {{ kind = 'postgres', replicas = {replicas} }}
+                parts.psp = {{ kind = 'outside', work = '{work}' }}
+                data = {{ item = {{ keys = 1000 }}, charge = {{ keys = 'new' }} }}
+                endpoints.api.show = ['work 5ms', 'read item from db']
+                endpoints.api.pay = ['write charge to psp']
+                flows.show = {{ to = 'api.show', rate = 20, reads = 'item' }}
+                flows.pay = {{ to = 'api.pay', rate = {rate}, writes = 'charge' }}"
+            ))
+        });
+        let Subject { trials, baseline, .. } = &before;
+        block_on(trials, price::without_fault(trials, baseline, &after.baseline)).0
+    };
+    for rate in 1..=12 {
+        assert_eq!(added(rate, 1, "100ms"), 0.0, "{rate} a second");
+    }
+    // The p99 of an exponential time is 4.6 times its mean.
+    let slower = added(5, 0, "200ms");
+    assert!((slower - 460.0).abs() < 60.0, "{slower}");
 }

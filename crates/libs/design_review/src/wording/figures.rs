@@ -4,9 +4,9 @@ use super::findings::title;
 use crate::baseline::SEED;
 use crate::repair::{Check, Problem, Rejection, Repair};
 use crate::report::{Change, Fix, Playback, Weakness};
-use crate::survey;
 use crate::symptom::{CASES, Cause, Harmed, Symptom};
 use crate::trial::Observation;
+use crate::{price, survey};
 
 use design::Design;
 use design_sim::gauges::cost;
@@ -81,16 +81,6 @@ pub fn fix(problem: Problem<'_>, repair: &Repair, text: &str, premise: Option<&F
         [&symptom.run, &repair.run].map(|run| symptom.figure(problem.design, run));
     let earlier = premise.iter().flat_map(|fix| &fix.changes);
     let changes = earlier.chain(&repair.chain.changes).cloned().collect();
-    let added = problem.baseline.run.totals.iter().zip(&repair.baseline.run.totals).map(
-        |((counts, before), (_, after))| {
-            // The p99 of n requests varies by about 2 / √n of itself, so a smaller difference is chance.
-            if (after - before).abs() * counts.ended().sqrt() > 6.0 * before.min(*after) {
-                after - before
-            } else {
-                0.0
-            }
-        },
-    );
     let causes = survey::by_cause(&mut repair.outcomes.iter());
     let is_new = |cause: &&Vec<&Symptom>| {
         symptom.kind != Weakness::Overload
@@ -107,7 +97,7 @@ pub fn fix(problem: Problem<'_>, repair: &Repair, text: &str, premise: Option<&F
         after: after.value,
         cost: i64::from(cost::total(&repair.chain.design)) - i64::from(cost::total(problem.design))
             + premise.map_or(0, |fix| fix.cost),
-        p99: (added.fold(f64::MIN, f64::max) * 10.0).round() / 10.0,
+        p99: price::added_p99(&problem.baseline.run, &repair.baseline.run),
         errors: 0.0,
         stall: None,
         leaves: Vec::new(),
