@@ -79,7 +79,7 @@ test("a drag says what it would do, a part waits on the ground, and is renamed a
     assert.equal(await page.locator(".wb-name").count(), 1);
   }
   await page.keyboard.type("DB\n");
-  assert.match(await page.locator(".wb-line").innerText(), /name is taken/);
+  assert.match(await page.locator(".wb-line").innerText(), /name is taken.*Manual: Draw/);
   await page.keyboard.type(" copy\n");
   await runs(page, "read item from DB-copy else db");
   await page.keyboard.press("Delete");

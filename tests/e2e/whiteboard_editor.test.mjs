@@ -40,7 +40,7 @@ test("a mouse gives an arrow a time-out, sizes a part, and undoes that and a pre
   await runs(page, "replicas = 1");
   await editor.getByLabel("Shards", { exact: true }).fill("0");
   await page.keyboard.press("Enter");
-  assert.equal(await editor.getByRole("alert").innerText(), "Enter a number from 1 to 1,000.");
+  assert.equal(await editor.getByRole("alert").innerText(), "Enter a number from 1 to 1,000. Manual: Values");
   assert.deepEqual(await violations(page, ".editor"), []);
   await button("Undo").click();
   await until(() => !design(page).includes("replicas"));

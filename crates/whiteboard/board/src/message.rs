@@ -4,7 +4,7 @@ use design::Design;
 use std::rc::Rc;
 use web_sys::File;
 use whiteboard_editor::hub::{Status, ToEditor};
-use whiteboard_editor::manual::Section;
+use whiteboard_editor::manual::Refusal;
 use whiteboard_editor::traces::Next;
 use widgets::tag::Tag;
 use yew::Callback;
@@ -77,8 +77,7 @@ pub enum Notice {
     /// It goes by itself.
     Brief(&'static str),
     Failure(String),
-    /// A design with a mistake, and where the manual has the rule.
-    Refusal(String, Section),
+    Refusal(Refusal),
     /// A link to copy by hand.
     Link(String),
 }

@@ -1,6 +1,7 @@
 //! Designs as files: choosing, reading, naming and saving one.
 
 use super::library::DESIGNS;
+use super::manual::{DESIGN_FILE, Refusal, Section};
 use design::{Design, export};
 use lab_kit::document;
 use lab_kit::web::{download, file};
@@ -12,9 +13,12 @@ pub use lab_kit::web::library::files::button;
 pub const PICTURE_FILE: &str = "data-picture-file";
 
 /// The text of a file, if it is a design.
-pub async fn read(chosen: &File) -> Result<String, String> {
-    let text = file::read_text(chosen, document::TEXT_MAX).await?;
-    Design::read(&text).map_err(|why| why.to_string())?;
+pub async fn read(chosen: &File) -> Result<String, Refusal> {
+    let refusal = |why: String, section| Refusal(format!("{}: {why}", chosen.name()), section);
+    let text = file::read_text(chosen, document::TEXT_MAX).await;
+    let text = text.map_err(|why| refusal(why, DESIGN_FILE))?;
+    Design::read(&text)
+        .map_err(|why| refusal(why.to_string(), Section::of_line(&text, why.line)))?;
     Ok(text)
 }
 

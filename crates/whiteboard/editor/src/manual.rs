@@ -8,6 +8,8 @@ use widgets::{tag, tag::Tag};
 pub struct Section(pub &'static str, pub &'static str);
 
 pub const DESIGN_FILE: Section = Section("The design file", "design-file.html");
+pub const DRAW: Section = Section("Draw", "board.html#draw");
+pub const VALUES: Section = Section("Values", "design-file.html#values");
 pub const FINDINGS: Section = Section("Findings", "review.html#findings");
 pub const EXPERIMENTS: Section = Section("Experiments", "review.html#experiments");
 
@@ -41,6 +43,17 @@ impl Section {
     pub fn link(self) -> Tag {
         tag!(a, href: ["docs/", self.1].concat(), target: "_blank", rel: "noopener")
             .text(["Manual: ", self.0].concat())
+    }
+}
+
+/// Why something was refused, and the section that has the rule.
+#[derive(Clone)]
+pub struct Refusal(pub String, pub Section);
+
+impl Refusal {
+    #[cfg(feature = "view")]
+    pub fn write(&self, into: Tag) -> Tag {
+        into.text(self.0.clone() + " ").child(self.1.link())
     }
 }
 

@@ -3,7 +3,7 @@
 //! The text area lies over an unseen copy of its lines. The copy wraps as the text does, so it gives the height, the
 //! places of the numbers and the marks of the mistakes, and nothing has to be measured or scrolled by a script.
 
-use crate::manual::Section;
+use crate::manual::{Refusal, Section};
 use design::Mistake;
 use web_sys::HtmlTextAreaElement;
 use widgets::tag;
@@ -49,7 +49,7 @@ pub fn text_editor(
         on_text.reform(|it: InputEvent| it.target_unchecked_into::<HtmlTextAreaElement>().value());
     let said = mistakes.iter().map(|Mistake { line, message, .. }| {
         let place = line.map(|line| format!("Line {line}: ")).unwrap_or_default();
-        tag!(p).text(place + message + " ").child(Section::of_line(&text, *line).link())
+        Refusal(place + message, Section::of_line(&text, *line)).write(tag!(p))
     });
     tag!(div, class: "text-editor")
         .child(

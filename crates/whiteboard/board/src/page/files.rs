@@ -6,25 +6,10 @@ use crate::message::{FileMsg, Msg, Notice, ShareMsg};
 use design::Design;
 use kernel::link::ADDRESS_MAX;
 use lab_kit::document;
-use lab_kit::web::{clipboard, file};
-use web_sys::File;
+use lab_kit::web::clipboard;
 use whiteboard_editor::files;
-use whiteboard_editor::manual::Section;
 use whiteboard_editor::traces::Next;
 use yew::platform::spawn_local;
-
-/// The text of a file, if it is a design.
-async fn read(chosen: &File) -> Result<String, Notice> {
-    let name = chosen.name();
-    let text = file::read_text(chosen, document::TEXT_MAX).await;
-    let text = text.map_err(|why| Notice::Failure(format!("{name}: {why}")))?;
-    match Design::read(&text) {
-        Ok(_) => Ok(text),
-        Err(why) => {
-            Err(Notice::Refusal(format!("{name}: {why}"), Section::of_line(&text, why.line)))
-        }
-    }
-}
 
 impl Page {
     pub(super) fn handle_file(&mut self, msg: FileMsg) {
@@ -34,9 +19,9 @@ impl Page {
         match msg {
             FileMsg::Open(text) => self.open(&text),
             FileMsg::Read(file) => spawn_local(async move {
-                send.emit(match read(&file).await {
+                send.emit(match files::read(&file).await {
                     Ok(text) => Msg::File(FileMsg::Open(text)),
-                    Err(notice) => Msg::Notify(Some(notice)),
+                    Err(why) => Msg::Notify(Some(Notice::Refusal(why))),
                 });
             }),
             FileMsg::Import(file) => self.traces = Some(file),

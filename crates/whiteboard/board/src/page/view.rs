@@ -98,9 +98,8 @@ impl Page {
             Notice::Failure(why) => {
                 tag!(div, class: "error").child(tag!(span).text(why.clone())).child(close)
             }
-            Notice::Refusal(why, section) => {
-                let words = tag!(span).text(why.clone() + " ").child(section.link());
-                tag!(div, class: "error").child(words).child(close)
+            Notice::Refusal(why) => {
+                tag!(div, class: "error").child(why.write(tag!(span))).child(close)
             }
             Notice::Link(link) => {
                 let field = tag!(input, "type": "text", readonly: true).value(link.clone().into());

@@ -2,6 +2,7 @@
 
 use super::Msg;
 use super::layout::{Drawing, truth};
+use crate::manual::{Refusal, VALUES};
 use crate::menu::{Control, Field, Number, Offer, Setter};
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -75,8 +76,9 @@ impl Drawing<'_> {
                 .child(tag!(span).text(value)),
         };
         let complaint = self.editor.complaint.as_ref().filter(|(field, _)| *field == label);
-        let complaint =
-            complaint.map(|(_, why)| tag!(p, class: "error", role: "alert").text(why.clone()));
+        let complaint = complaint.map(|(_, why)| {
+            Refusal(why.clone(), VALUES).write(tag!(p, class: "error", role: "alert"))
+        });
         row.maybe(complaint).key(id)
     }
 

@@ -7,6 +7,7 @@ use super::selecting::{Command, copied};
 use super::{Grip, Mode, Msg, Surface, input};
 use crate::gestures::selection::Item;
 use crate::gestures::{Target, endpoints};
+use crate::manual;
 use design::{Kind, Places, Setting};
 use kernel::Tone;
 use widgets::circle::Place;
@@ -123,10 +124,13 @@ impl Surface {
         });
         let placing = matches!(self.mode, Mode::Placing)
             .then(|| "Press where the selection should go".to_owned());
+        // A hint goes with the pointer, so only a refusal that stays can have a link.
+        let link = (said.is_none() && self.refusal.is_some()).then(|| manual::DRAW.link());
         let said = said.or(self.refusal.clone().map(Err)).or(placing.map(Ok));
         tag!(p, class: "wb-line", role: "status", style: over.map(|it| at(it.0)),
             "data-refused": matches!(said, Some(Err(_))))
         .maybe(said.map(|(Ok(words) | Err(words))| words))
+        .maybe(link)
     }
 
     pub(super) fn question(&self, send: &Callback<Msg>) -> Option<Tag> {

@@ -3,6 +3,7 @@
 use super::component::Written;
 use whiteboard_editor::files;
 use whiteboard_editor::focus;
+use whiteboard_editor::manual::Refusal;
 
 use whiteboard_editor::traces;
 
@@ -58,7 +59,7 @@ pub struct Tools {
     /// The button of the open fold. It gets the focus when a choice closes the fold.
     button: NodeRef,
     /// Why the latest file was not opened.
-    complaint: Option<String>,
+    complaint: Option<Refusal>,
 
     _listeners: Vec<EventListener>,
 }
@@ -73,7 +74,7 @@ pub enum Msg {
         is_empty: bool,
     },
     OpenDesign(File),
-    Read(Result<String, String>),
+    Read(Result<String, Refusal>),
 
     Compare(Rc<str>),
     Save(Format),
@@ -115,11 +116,7 @@ impl Component for Tools {
             }
 
             Msg::OpenDesign(file) => {
-                ctx.link().send_future(async move {
-                    files::read(&file)
-                        .await
-                        .map_or_else(|why| refusal(&file, &why), |it| Msg::Read(Ok(it)))
-                });
+                ctx.link().send_future(async move { Msg::Read(files::read(&file).await) });
                 return true;
             }
             Msg::Close => {}
@@ -186,7 +183,9 @@ impl Tools {
                     tag!(a, class: "button", href: "#/board")
                         .text("Templates and traces, on the board")
                 }),
-                self.complaint.clone().map(|why| tag!(p, class: "error", role: "alert").text(why)),
+                self.complaint
+                    .as_ref()
+                    .map(|why| why.write(tag!(p, class: "error", role: "alert"))),
             ],
             Fold::Compare => {
                 let compare = |name, text: &Rc<str>| button(name, Msg::Compare(text.clone()));
@@ -206,10 +205,6 @@ impl Tools {
         };
         parts.into_iter().flatten().collect()
     }
-}
-
-fn refusal(file: &File, why: &str) -> Msg {
-    Msg::Read(Err(format!("{}: {why}", file.name())))
 }
 
 fn save(props: &ToolsProps, format: Format) {
