@@ -161,6 +161,7 @@ fn code(language: &str, text: &str) -> Result<String> {
         let tone = match (language, line.chars().next()) {
             ("diff", Some('+')) => "ok",
             ("diff", Some('-')) => "lost",
+            ("toml", _) if line.trim_end().ends_with("# changed") => "ok",
             ("toml", Some('[')) => "lock",
             ("toml", Some('#')) => "soft",
             _ => return escaped(line),

@@ -45,6 +45,12 @@ fn only_a_whole_design_has_a_button_and_code_is_no_html() {
 }
 
 #[test]
+fn the_changed_line_of_a_recipe_stands_out() {
+    let html = read("```toml\na = 1\nb = 2  # changed\n```", None).html;
+    assert!(html.contains("<code>a = 1\n<span class=\"tone-ok\">b = 2"), "{html}");
+}
+
+#[test]
 fn the_search_gets_each_paragraph_and_row_as_a_line() {
     let page =
         read("One.\nTwo.\n\n```\nno\n```\n## B\n## C\n|k|d|v|\n|-|-|-|\n|`x`| |y|\n\n- z", None);
