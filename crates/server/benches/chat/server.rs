@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 use anyhow::{Context, Result};
 use tempfile::TempDir;
 
-use super::process::{Cost, Process, free_address, program};
+use super::process::{Cost, Process, faultline, free_address, program};
 
 /// A server, and what it promises.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,7 +54,7 @@ impl Kind {
                 fs::write(folder.join("index.html"), "<!doctype html><title>Bench</title>")?;
                 let file = folder.join("chat.redb");
                 let history = if durable { file.as_path() } else { Path::new("memory") };
-                let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
+                let mut command = faultline();
                 command.args(["serve", "--log", "error", "--listen", &address.to_string()]);
                 command.arg("--site").arg(folder).arg("--history").arg(history);
                 // One address says all that many would.

@@ -10,6 +10,12 @@ use sysinfo::{Pid, ProcessRefreshKind, ProcessesToUpdate, System};
 use tokio::net::TcpStream;
 use tokio::time::sleep;
 
+/// The installed program that `FAULTLINE_PROGRAM` names, or else the one of this build.
+pub fn faultline() -> Command {
+    let installed = std::env::var_os("FAULTLINE_PROGRAM");
+    Command::new(installed.unwrap_or_else(|| env!("CARGO_BIN_EXE_faultline").into()))
+}
+
 /// What a server has taken so far.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Cost {

@@ -12,12 +12,10 @@ mod process;
 mod server;
 mod stampede;
 
-use std::process::Command;
-
 use anyhow::Result;
 
 use load::{CONNECTIONS, Load};
-use process::{Process, free_address};
+use process::{Process, faultline, free_address};
 use server::{KINDS, Kind, UNCACHED};
 
 /// Rounds of every measurement, of which the one with the median rate is told.
@@ -79,7 +77,7 @@ async fn main() -> Result<()> {
 /// The origin behind all of them.
 async fn origin() -> Result<Process> {
     let address = free_address()?;
-    let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
+    let mut command = faultline();
     command.args(["origin", "--listen", &address.to_string(), "--connections-max", "10000"]);
     Process::start(&mut command, address).await
 }

@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 use anyhow::{Context, Result};
 use tempfile::TempDir;
 
-use super::process::{Process, free_address, program};
+use super::process::{Process, faultline, free_address, program};
 
 /// What Varnish would write into its log in memory for each request; the others log no requests.
 const VARNISH_LOG: &str = "-Begin,-End,-Link,-SessOpen,-SessClose,-ReqStart,-ReqMethod,-ReqURL,\
@@ -62,7 +62,7 @@ impl Kind {
         match self {
             Self::Faultline => {
                 fs::write(folder.join("index.html"), "<!doctype html><title>Bench</title>")?;
-                let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
+                let mut command = faultline();
                 command.args(["serve", "--log", "error", "--history", "memory"]);
                 command.args(["--listen", "127.0.0.1:0", "--edge", &address.to_string()]);
                 command.args(["--origin", &format!("http://{origin}"), "--site"]).arg(folder);
