@@ -155,6 +155,9 @@ async fn run(trials: &Trials, sheet: Sheet) -> (Confirmation, f64) {
         count(requests),
         counted(machines, "machine")
     );
+    if design.flows.iter().any(|flow| flow.quota.is_some()) {
+        found.scope += " Refusals above the quota are not counted.";
+    }
     found.figures = speeds(&design, &run);
     let busiest = run.usage.iter().find(|usage| can_saturate(&design, usage));
     found.figures.extend(busiest.map(|usage| {
