@@ -310,3 +310,12 @@ fn links_of_interviews() {
         assert_eq!(report(&sent), report(&attempt));
     });
 }
+
+#[test]
+fn designs_to_size() {
+    check!().for_each(|bytes: &[u8]| {
+        let Ok(design) = design::Design::read(&String::from_utf8_lossy(bytes)) else { return };
+        let sized = design_size::size(&design, 1.0).design;
+        assert_eq!((sized.flows, sized.endpoints), (design.flows, design.endpoints));
+    });
+}

@@ -253,7 +253,8 @@ fn requirements(problem: &Problem, attempt: &Attempt) -> Section {
 
 fn estimate(problem: &Problem, attempt: &Attempt) -> Section {
     let findings = Sheet::of(problem).lines().into_iter().map(|line| {
-        let (is_right, words) = line.judge(attempt.text_of(line.key).unwrap_or_default());
+        let answer = attempt.text_of(line.key).filter(|_| attempt.is_checked(line.key));
+        let (is_right, words) = line.judge(answer.unwrap_or_default());
         (
             is_right,
             format!("{}: {words}. Exact: {}.", line.label, line.quantity.write(line.exact.value)),

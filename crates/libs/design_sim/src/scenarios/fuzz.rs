@@ -4,10 +4,14 @@ use crate::case::{Case, Shift};
 use crate::engine::{Engine, State};
 use crate::simulation::Simulation;
 use design::Design;
+use design::values::{
+    count_text, read_bandwidth, read_count, read_rate, read_share, read_size, read_time,
+    share_text, size_text, time_text,
+};
 
 const CASE: &str = include_str!("fuzzed_case.toml");
 
-fn samples() -> [&'static str; 8] {
+fn samples() -> [&'static str; 9] {
     [
         shipped!("example"),
         include_str!("../../../design/src/tests/everything.toml"),
@@ -17,6 +21,7 @@ fn samples() -> [&'static str; 8] {
         shipped!("crawler" naive),
         shipped!("two-regions" naive),
         CASE,
+        include_str!("fuzzed_stacks.toml"),
     ]
 }
 
@@ -54,19 +59,26 @@ fn try_case(text: &str) {
 }
 
 fn try_text(text: &str) {
-    match Design::read(text) {
+    match Design::read_all(text) {
         Ok(design) => {
             assert_eq!(design.validate(), Ok(()));
             assert_eq!(Design::read(&design.write()).as_ref(), Ok(&design), "{text}");
             simulate(text);
             try_case(text);
         }
-        Err(mistake) => {
+        Err(mistakes) => {
             let lines = text.split(['\n', '\r']).count() as u32;
-            assert!(mistake.line.is_some_and(|line| line <= lines), "{mistake}\n{text}");
-            assert!(!mistake.message.contains(char::is_control), "{mistake:?}");
+            for mistake in mistakes {
+                assert!(mistake.line.is_some_and(|line| line <= lines), "{mistake}\n{text}");
+                assert!(!mistake.message.contains(char::is_control), "{mistake:?}");
+            }
         }
     }
+}
+
+#[test]
+fn each_sample_is_a_design() {
+    samples().into_iter().for_each(simulate);
 }
 
 #[test]
@@ -109,6 +121,41 @@ fn any_changed_sample_is_read_or_refused() {
                     .map_or("", |other| sample[other]),
             };
         }
-        try_text(&text.concat());
+        let (sample, text) = (sample.concat(), text.concat());
+        try_text(&text);
+        if let Ok(design) = Design::read(&text) {
+            let edited = Design::read(&design.rewrite(&sample)).expect("an edit gives a design");
+            assert_eq!(
+                (edited.parts, edited.flows, edited.run),
+                (design.parts, design.flows, design.run)
+            );
+        }
+    });
+}
+
+/// The microseconds of 17 years. No setting takes so long a time, and floats round longer ones.
+const TIME_MAX: u64 = 1 << 49;
+
+#[test]
+fn any_quantity_is_refused_or_means_the_same_when_written() {
+    bolero::check!().for_each(|bytes: &[u8]| {
+        let text = &String::from_utf8_lossy(bytes);
+        if let Some(time) = read_time(text).ok().filter(|time| time.as_micros() < TIME_MAX) {
+            assert_eq!(read_time(&time_text(time)), Ok(time), "{text}");
+        }
+        if let Some(size) = read_size(text).ok().filter(|size| *size < u64::MAX) {
+            assert_eq!(read_size(&size_text(size)), Ok(size), "{text}");
+        }
+        if let Ok(share) = read_share(text) {
+            assert_eq!(read_share(&share_text(share)), Ok(share), "{text}");
+        }
+        if let Ok(count) = read_count(text) {
+            assert_eq!(read_count(&count_text(count.into())), Ok(count), "{text}");
+        }
+        assert!(read_rate(text).ok().is_none_or(|rate| rate.is_finite() && rate >= 0.0), "{text}");
+        assert!(
+            read_bandwidth(text).is_err() || read_time(text).is_err(),
+            "{text} has two dimensions"
+        );
     });
 }
