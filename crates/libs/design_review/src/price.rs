@@ -13,11 +13,16 @@ const NOTABLE: f64 = 0.1;
 /// The events of a run that counts rare errors.
 const SAMPLE_EVENTS: f64 = 300_000.0;
 
-/// The greatest rise of a flow's p99 between two runs, in milliseconds.
-pub fn added_p99(before: &Observation, after: &Observation) -> f64 {
+/// The standard deviations from which a change of p99 is worth a longer run, and from which it is reported.
+const SUSPECTED: f64 = 2.0;
+pub const CONFIRMED: f64 = 3.5;
+
+/// The greatest rise of a flow's p99 between two runs, in milliseconds. A change within some standard deviations is 0.
+pub fn added_p99(before: &Observation, after: &Observation, deviations: f64) -> f64 {
     let added = before.totals.iter().zip(&after.totals).map(|((counts, old), (_, new))| {
-        // The p99 of n requests varies by about 2 / √n of itself, so a smaller difference is chance.
-        let is_notable = (new - old).abs() * counts.ended().sqrt() > 6.0 * old.min(*new);
+        // Between two runs of n requests, the p99 varies by about 3 / √n of itself.
+        let is_notable =
+            (new - old).abs() * counts.ended().sqrt() > deviations * 3.0 * old.min(*new);
         if is_notable { new - old } else { 0.0 }
     });
     (added.fold(f64::MIN, f64::max) * 10.0).round() / 10.0
@@ -30,7 +35,7 @@ pub async fn without_fault(trials: &Trials, before: &Baseline, after: &Baseline)
     };
     // Few healthy calls pass a new timeout, so only a long run shows them. It must also confirm a change of p99, which
     // in a short run rests on two or three requests.
-    let keeps_p99 = added_p99(&before.run, &after.run) == 0.0;
+    let keeps_p99 = added_p99(&before.run, &after.run, SUSPECTED) == 0.0;
     let runs = if keeps_p99 && timeouts(before) == timeouts(after) {
         vec![before.run.clone(), after.run.clone()]
     } else {
@@ -45,7 +50,8 @@ pub async fn without_fault(trials: &Trials, before: &Baseline, after: &Baseline)
     };
     let flows = runs[0].totals.iter().zip(&runs[1].totals);
     let errors = flows.map(|((old, _), (new, _))| new.error_rate() - old.error_rate());
-    (if keeps_p99 { 0.0 } else { added_p99(&runs[0], &runs[1]) }, errors.fold(0.0, f64::max))
+    let p99 = if keeps_p99 { 0.0 } else { added_p99(&runs[0], &runs[1], CONFIRMED) };
+    (p99, errors.fold(0.0, f64::max))
 }
 
 /// For each flow, the requests that a stall fails, as a share of those that are sent during it.

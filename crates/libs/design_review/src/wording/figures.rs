@@ -97,7 +97,7 @@ pub fn fix(problem: Problem<'_>, repair: &Repair, text: &str, premise: Option<&F
         after: after.value,
         cost: i64::from(cost::total(&repair.chain.design)) - i64::from(cost::total(problem.design))
             + premise.map_or(0, |fix| fix.cost),
-        p99: price::added_p99(&problem.baseline.run, &repair.baseline.run),
+        p99: price::added_p99(&problem.baseline.run, &repair.baseline.run, price::CONFIRMED),
         errors: 0.0,
         stall: None,
         leaves: Vec::new(),
