@@ -25,6 +25,9 @@ const FLAGS: &str = "--cfg fuzzing --cfg fuzzing_libfuzzer -Cpasses=sancov-modul
     -Cllvm-args=-sanitizer-coverage-pc-table -Cllvm-args=-sanitizer-coverage-trace-compares \
     -Clink-arg=-Wl,--unresolved-symbols=ignore-all";
 
+/// These simulate each input that they accept. Unoptimised, their targets try only a few inputs a second.
+const OPTIMISED: [&str; 3] = ["design", "design_import", "design_sim"];
+
 /// A few inputs reach all edges of a small parser, but a property needs more. So a corpus is filled up to about this
 /// number with others, of all lengths.
 const KEPT_AT_LEAST: usize = 64;
@@ -69,6 +72,9 @@ fn targets(project: &Project, folder: &Path) -> Result<Vec<Target>> {
         if package.dependencies.iter().any(|dependency| dependency.name == "bolero") {
             cargo.args(["--package", &package.name]);
         }
+    }
+    for package in OPTIMISED {
+        cargo.arg(format!("--config=profile.dev.package.{package}.opt-level=2"));
     }
     cargo.env("RUSTFLAGS", FLAGS).env("CARGO_TARGET_DIR", folder).env("CARGO_INCREMENTAL", "0");
     let sources = tidy::sources(project)?;
