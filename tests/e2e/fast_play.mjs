@@ -25,7 +25,7 @@ function keepMemory() {
 // Runs in the page for so many seconds.
 async function watch(seconds) {
   const simulated = () => {
-    const slider = document.querySelector("input.scrub, .oc-player input");
+    const slider = document.querySelector("input.scrub, .wb-player input");
     return Number(slider.value) / (slider.matches(".scrub") ? 1e6 : 1);
   };
   const [from, begun] = [simulated(), performance.now()];
@@ -36,13 +36,16 @@ async function watch(seconds) {
   }
   const took = (performance.now() - begun) / 1000;
   const megabytes = globalThis.memory.buffer.byteLength / 1e6;
-  return { speed: (simulated() - from) / took, frames: frames / took, at: simulated(), megabytes };
+  // An outage's slider can be ahead of its simulation.
+  const isBehind = document.querySelector(".wb-player")?.textContent.includes("Simulating");
+  return { speed: (simulated() - from) / took, frames: frames / took, at: simulated(), megabytes, isBehind };
 }
 
 async function report(page, name, seconds) {
   const [early, late] = [await page.evaluate(watch, seconds), await page.evaluate(watch, seconds)];
   const memory = [early, late].map((it) => `${it.megabytes.toFixed(0)} MB after ${it.at.toFixed(0)} s`).join(", ");
-  console.log(`${name}: ${late.speed.toFixed(1)}× real time, ${late.frames.toFixed(0)} frames/s, ${memory}`);
+  const speed = `${late.isBehind ? "less than " : ""}${late.speed.toFixed(1)}× real time`;
+  console.log(`${name}: ${speed}, ${late.frames.toFixed(0)} frames/s, ${memory}`);
 }
 
 // The two outages with the most events. The page of a phone gets a quarter of the CPU.

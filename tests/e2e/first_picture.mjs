@@ -14,7 +14,8 @@ async function allLabs() {
   const { page, close } = await open(browser, WITH_WORKER);
   await page.goto(site);
   await started(page);
-  const links = await page.locator('a[href^="#/lab/"]').evaluateAll((all) => all.map((a) => a.hash));
+  await page.locator(".cards").first().waitFor();
+  const links = await page.locator(".cards a.card").evaluateAll((all) => all.map((a) => a.hash));
   await close();
   return new Set(links.map((link) => link.split(/[/?]/)[2]));
 }

@@ -6,12 +6,25 @@
 use std::path::Path;
 use std::process::Command;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 
 use crate::companion::{self, Running};
 use crate::project::Project;
 use crate::setup::Toolbox;
 use crate::{run, site};
+
+/// The scripts of `cargo xtask bench page`, in `tests/e2e`.
+const BENCHMARKS: [&str; 9] = [
+    "first_picture.mjs",
+    "fast_play.mjs",
+    "busy_page.mjs",
+    "design_verdicts.mjs",
+    "design_sizes.mjs",
+    "design_reviews.mjs",
+    "board_drag.mjs",
+    "board_live.mjs",
+    "script_checks.mjs",
+];
 
 /// Builds the site, serves it, and lets the script write the pictures where they belong.
 pub fn take(project: &Project, tools: &Toolbox) -> Result<()> {
@@ -30,19 +43,16 @@ pub fn capture(project: &Project, tools: &Toolbox, name: &str, arguments: &[Stri
 /// Serves the site as a host does, compressed, and lets the scripts print the times.
 pub fn time_first(project: &Project, tools: &Toolbox) -> Result<()> {
     site::for_host(project, tools)?;
-    [
-        "first_picture.mjs",
-        "fast_play.mjs",
-        "busy_page.mjs",
-        "design_verdicts.mjs",
-        "design_sizes.mjs",
-        "design_reviews.mjs",
-        "board_drag.mjs",
-        "board_live.mjs",
-        "script_checks.mjs",
-    ]
-    .into_iter()
-    .try_for_each(|name| drive(project, tools, &project.site(), script(tools, name)))
+    let mut failed = Vec::new();
+    // The scripts take minutes each, so one that fails does not hide the others.
+    for name in BENCHMARKS {
+        if let Err(why) = drive(project, tools, &project.site(), script(tools, name)) {
+            println!("FAILED {name}: {why:#}");
+            failed.push(name);
+        }
+    }
+    ensure!(failed.is_empty(), "these benchmarks failed: {}", failed.join(", "));
+    Ok(())
 }
 
 fn script(tools: &Toolbox, name: &str) -> Command {
