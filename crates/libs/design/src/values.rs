@@ -66,7 +66,9 @@ pub(crate) fn read_factor(text: &str) -> Result<Factor, String> {
 pub fn read_time(text: &str) -> Result<Span, String> {
     match amount(text, Dimension::Time, "a time with its unit: us, ms, s, min, h or d")? {
         Amount { value, has_unit } if has_unit || value == 0.0 => {
-            Ok(Span::micros((value * 1e6 * NUDGE).round() as u64))
+            let micros = value * 1e6;
+            // For a time of many years, the whole nudge would add a microsecond.
+            Ok(Span::micros((micros * NUDGE).min(micros + 0.125).round() as u64))
         }
         Amount { value, .. } => Err(must_be(
             text,

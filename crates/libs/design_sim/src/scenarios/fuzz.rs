@@ -137,6 +137,14 @@ fn any_changed_sample_is_read_or_refused() {
 const TIME_MAX: u64 = 1 << 49;
 
 #[test]
+fn whole_days_are_read_exactly() {
+    const DAY: u64 = 86_400_000_000;
+    for days in 0..TIME_MAX / DAY {
+        assert_eq!(read_time(&format!("{days}d")).unwrap().as_micros(), days * DAY);
+    }
+}
+
+#[test]
 fn any_quantity_is_refused_or_means_the_same_when_written() {
     bolero::check!().for_each(|bytes: &[u8]| {
         let text = &String::from_utf8_lossy(bytes);
