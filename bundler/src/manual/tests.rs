@@ -59,3 +59,12 @@ fn the_search_gets_each_paragraph_and_row_as_a_line() {
         "a.html#a\nA\nA\nOne. Two.\n\na.html#b\nA\nB\n\na.html#c\nA\nC\n`x` · y\nz\n\n"
     );
 }
+
+#[test]
+fn each_released_address_has_its_page() {
+    let site = tempfile::tempdir().unwrap();
+    write_all(&Path::new(env!("CARGO_MANIFEST_DIR")).join(".."), site.path()).unwrap();
+    for address in include_str!("../../../crates/server/tests/released/a8caf2b8/manual.txt").lines() {
+        assert!(site.path().join(address).exists(), "{address}");
+    }
+}

@@ -47,6 +47,14 @@ fn help_advice_and_errors_name_this_program() {
 }
 
 #[test]
+fn released_flags_are_still_there() {
+    for line in include_str!("../../server/tests/released/a8caf2b8/flags-design.txt").lines() {
+        let (command, flag) = line.rsplit_once(' ').unwrap_or(("", line));
+        assert!(run(&format!("{command} --help")).1.contains(flag), "{line}");
+    }
+}
+
+#[test]
 fn only_a_link_without_a_base_comes_with_a_note() {
     assert!(run("judge examples/shop.toml").2.contains("--base-url"));
     assert_eq!(run("judge examples/shop.toml --json").2, "");

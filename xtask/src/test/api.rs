@@ -16,7 +16,7 @@ use crate::run;
 const RELEASE: &str = "API_RELEASE";
 
 /// The commit that is released.
-const COMMIT: &str = "4ecd1adb";
+const COMMIT: &str = "a8caf2b8";
 
 /// rustdoc has no warning about any crate.
 pub fn documentation(context: &Context<'_>) -> Result<Outcome> {

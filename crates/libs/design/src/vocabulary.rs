@@ -224,3 +224,18 @@ pub(crate) fn recognize(what: &str, word: &str, known: &[&str]) -> Result<usize,
         _ => unknown(what, word, &Vec::from_iter(known.iter().map(|known| usual(known)))),
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_released_synonym_stands_for_its_word() {
+        let released = include_str!("../../../server/tests/released/a8caf2b8/vocabulary.tsv");
+        for (word, synonyms) in released.lines().skip(1).map(|row| row.split_once('\t').unwrap()) {
+            for synonym in synonyms.split(' ') {
+                assert_eq!(find(synonym, &[word]), Some(0), "{synonym} for {word}");
+            }
+        }
+    }
+}

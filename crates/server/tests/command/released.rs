@@ -8,13 +8,14 @@ use serde_json::Value;
 use super::faultline;
 
 /// Every command with its flags.
-const FLAGS: [&str; 6] = [
+const FLAGS: [&str; 7] = [
     include_str!("../released/e6e8a32/flags.txt"),
     include_str!("../released/d4c6b59/flags.txt"),
     include_str!("../released/d0872f40/flags.txt"),
     include_str!("../released/cbc77f03/flags.txt"),
     include_str!("../released/2d6ad6df/flags.txt"),
     include_str!("../released/4ecd1adb/flags.txt"),
+    include_str!("../released/a8caf2b8/flags.txt"),
 ];
 /// Links with a task, each with the exit code of `faultline judge`.
 const TASKS: [&str; 4] = [
@@ -89,23 +90,82 @@ fn released_keys_are_still_printed() {
     find_keys(false);
 }
 
+/// The exit code and the JSON of a command for designs. Its files are samples of one release.
+fn on_samples(release: &str, line: &str) -> (Option<i32>, Value) {
+    let folder = format!("{}/tests/released/{release}/", env!("CARGO_MANIFEST_DIR"));
+    let place = |word: &str| [if word.ends_with(".toml") { &folder } else { "" }, word].concat();
+    let words = Vec::from_iter(["design"].into_iter().chain(line.split(' ')).map(place));
+    let words = Vec::from_iter(words.iter().map(String::as_str).chain(["--json"]));
+    let done = faultline(&words, b"");
+    (done.code, done.json())
+}
+
+/// All values at a path such as `findings[].fix.name`.
+fn values_at<'a>(report: &'a Value, path: &str) -> Vec<&'a Value> {
+    path.replace("[]", ".[]").split('.').fold(vec![report], |values, key| {
+        let inside = |value: &'a Value| match value.as_array().filter(|_| key == "[]") {
+            Some(list) => Vec::from_iter(list),
+            None => Vec::from_iter(value.get(key)),
+        };
+        values.into_iter().flat_map(inside).collect()
+    })
+}
+
+/// Asserts that a path is there, with only these types, as in `object or null`. A released `null` may get a value.
+fn assert_types(report: &Value, path: &str, types: &str) {
+    let type_of = |value: &Value| match value {
+        Value::Object(_) => "object",
+        Value::Array(_) => "list",
+        Value::String(_) => "string",
+        Value::Number(_) => "number",
+        Value::Bool(_) => "boolean",
+        Value::Null => "null",
+    };
+    let found = Vec::from_iter(values_at(report, path).into_iter().map(type_of));
+    let fits = |found: &&str| types == "null" || types.split(" or ").any(|it| it == *found);
+    assert!(!found.is_empty() && found.iter().all(fits), "{path} is {found:?}, not {types}");
+}
+
 #[test]
 fn the_keys_of_a_review_keep_their_types() {
-    let design = include_bytes!("../released/4ecd1adb/review.toml");
-    let done = faultline(&["design", "review", "-", "--json"], design);
-    assert_eq!(done.code, Some(1));
-    let report = done.json();
+    let (code, mut report) = on_samples("4ecd1adb", "review review.toml");
+    assert_eq!(code, Some(1));
+    // The sample has the types of the first finding.
+    report["findings"].as_array_mut().unwrap().truncate(1);
     for row in rows(include_str!("../released/4ecd1adb/review-keys.tsv")) {
-        let pointer = format!("/{}", row[0].replace("[]", "/0").replace('.', "/"));
-        let found = match report.pointer(&pointer) {
-            Some(Value::Object(_)) => "object",
-            Some(Value::Array(_)) => "list",
-            Some(Value::String(_)) => "string",
-            Some(Value::Number(_)) => "number",
-            Some(Value::Bool(_)) => "boolean",
-            Some(Value::Null) | None => "nothing",
+        assert_types(&report, row[0], row[1]);
+    }
+}
+
+#[test]
+fn a_review_with_a_baseline_keeps_its_keys_and_the_ids_of_its_findings() {
+    let (code, report) = on_samples("a8caf2b8", "review review.toml --baseline baseline.toml");
+    assert_eq!(code, Some(1));
+    for row in rows(include_str!("../released/a8caf2b8/review-keys.tsv")) {
+        assert_types(&report, row[0], row[1]);
+    }
+    for row in rows(include_str!("../released/a8caf2b8/finding-ids.tsv")) {
+        let list = match row[3] {
+            "new" => "findings[]".to_owned(),
+            "accepted" => "accepted[]".to_owned(),
+            status => format!("baseline.{status}[]"),
         };
-        assert_eq!(found, row[1], "{}", row[0]);
+        let finding = values_at(&report, &list).into_iter().find(|it| it["id"] == row[0]);
+        let finding = finding.unwrap_or_else(|| panic!("{list} lacks {}", row[0]));
+        assert_eq!([&finding["kind"], &finding["part"]], [row[1], row[2]]);
+    }
+}
+
+#[test]
+fn the_keys_of_a_sizing_keep_their_types() {
+    for (file, expected) in [("size.toml", 0), ("size-limit.toml", 1)] {
+        let (code, report) = on_samples("a8caf2b8", &format!("size {file}"));
+        assert_eq!(code, Some(expected), "{file}");
+        for row in rows(include_str!("../released/a8caf2b8/size-keys.tsv")) {
+            if row[2] == file {
+                assert_types(&report, row[0], row[1]);
+            }
+        }
     }
 }
 

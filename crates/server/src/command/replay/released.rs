@@ -5,7 +5,8 @@ use std::path::PathBuf;
 
 use super::Replay;
 
-const RELEASES: [&str; 6] = ["e6e8a32", "d4c6b59", "d0872f40", "cbc77f03", "2d6ad6df", "4ecd1adb"];
+const RELEASES: [&str; 7] =
+    ["e6e8a32", "d4c6b59", "d0872f40", "cbc77f03", "2d6ad6df", "4ecd1adb", "a8caf2b8"];
 
 /// The released digests of wrong results, each with the right one. `CHANGELOG.md` has the corrections.
 const CORRECTED: [(&str, &str); 2] = [
@@ -66,7 +67,7 @@ fn replay_files(folder: &str) -> usize {
 
 #[test]
 fn links_show_the_same_runs() {
-    assert_eq!(replay_links(|lab| !["own-protocol", labs::on_call::SLUG].contains(&lab)), 467);
+    assert_eq!(replay_links(|lab| !["own-protocol", labs::on_call::SLUG].contains(&lab)), 481);
 }
 
 #[test]
@@ -92,9 +93,9 @@ fn shifts_end_as_they_did_by_key_and_with_their_file_in_the_link() {
 
 #[test]
 fn incidents_with_the_common_actions_show_the_same_runs() {
-    let mut incidents = rows("4ecd1adb/links.tsv");
+    let mut incidents = ["4ecd1adb/links.tsv", "a8caf2b8/links.tsv"].map(rows).concat();
     incidents.retain(|row| row[0] == labs::on_call::SLUG);
-    assert_eq!(incidents.len(), 2);
+    assert_eq!(incidents.len(), 3);
     for row in &incidents {
         let address = labs::marking::shift::address_in(&row[2]).unwrap();
         let digest = labs::on_call::replay(&address).unwrap().digest;
