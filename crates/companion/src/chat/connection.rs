@@ -13,6 +13,7 @@ use tokio_tungstenite::tungstenite::protocol::frame::coding::CloseCode;
 
 use super::hub::Hub;
 use super::mailbox::Mailbox;
+use super::mistakes::{self, message_number};
 use super::room::{Command, Guest};
 use crate::metrics::{Refused, Why};
 use crate::socket::{Caller, Heard, Socket};
@@ -21,8 +22,6 @@ use crate::socket::{Caller, Heard, Socket};
 const ROOMS: usize = 16;
 /// Refusals for too many requests in a row, after which the connection is closed.
 const HASTE: u32 = 100;
-/// What is repeated of a client's own mistake.
-const MISTAKE_BYTES: usize = 200;
 
 /// A client, from its first word to its last.
 struct Client<'a> {
@@ -85,17 +84,13 @@ impl Client<'_> {
             if self.haste > HASTE {
                 self.mailbox.end(close::TOO_FAST, "you send far too many requests");
             }
-            let mine = said(text);
+            let mine = message_number(text);
             return self.refuse(None, mine, Refusal::TooFast, "too fast: try again in a second");
         }
         self.haste = 0;
-        let ask = match serde_json::from_str(text) {
+        let ask = match mistakes::read(text) {
             Ok(ask) => ask,
-            Err(error) => {
-                let why = error.to_string();
-                let why = &why[..why.floor_char_boundary(MISTAKE_BYTES)];
-                return self.refuse(None, said(text), Refusal::Invalid, why);
-            }
+            Err(why) => return self.refuse(None, message_number(text), Refusal::Invalid, &why),
         };
         let number = self.number;
         match ask {
@@ -191,11 +186,4 @@ fn who(key: &Key) -> Id {
     let mut first = [0; 8];
     first.copy_from_slice(&digest[..8]);
     Id::new(u64::from_be_bytes(first))
-}
-
-/// The client's own number of what it said, where a refused frame has one: so that it knows what was
-/// refused.
-fn said(text: &str) -> Option<u64> {
-    let frame: serde_json::Value = serde_json::from_str(text).ok()?;
-    frame.get("say")?.get("mine")?.as_u64()
 }

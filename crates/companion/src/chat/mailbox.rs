@@ -4,10 +4,11 @@ use std::collections::VecDeque;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use chat_room::outbox::{Outbox, Space};
-use chat_room::protocol::{Tell, close};
+use chat_room::protocol::{Tell, Welcome, close};
 use tokio::sync::Notify;
 use tokio_tungstenite::tungstenite::Utf8Bytes;
 
+use super::welcome;
 use crate::socket::Farewell;
 
 /// Frames for one connection. Putting one here never blocks.
@@ -23,11 +24,29 @@ pub struct Mailbox {
 
 #[derive(Debug, Default)]
 struct Inside {
-    outbox: Outbox<Utf8Bytes>,
-    /// The bytes of the largest waiting frame, which do not count. A welcome with many missed messages can be
-    /// larger than the space, and says nothing about its reader's speed.
+    outbox: Outbox<Item>,
+    /// The bytes of the largest waiting item, which do not count. One batch of long messages can be larger than
+    /// the space, and says nothing about its reader's speed.
     largest: usize,
     end: Option<Farewell>,
+}
+
+#[derive(Debug)]
+enum Item {
+    Frame(Utf8Bytes),
+    /// It shares its texts with the room, and becomes frames when it is sent. So a client can catch up in all its
+    /// rooms at once.
+    Welcome(Box<Welcome>),
+}
+
+fn frames(items: VecDeque<Item>) -> impl Iterator<Item = Utf8Bytes> + Send {
+    items.into_iter().flat_map(|item| {
+        let (one, several) = match item {
+            Item::Frame(frame) => (Some(frame), Vec::new()),
+            Item::Welcome(whole) => (None, welcome::frames(*whole)),
+        };
+        one.into_iter().chain(several)
+    })
 }
 
 /// A message as all its readers get it.
@@ -45,15 +64,25 @@ impl Mailbox {
     /// Puts a frame here. `false` when the reader is too slow, and its connection then ends, or when
     /// that is to end anyway.
     pub fn put(&self, frame: Utf8Bytes) -> bool {
+        let bytes = frame.len();
+        self.put_item(Item::Frame(frame), bytes)
+    }
+
+    /// The same for the answer to a join.
+    pub fn welcome(&self, welcome: Welcome) -> bool {
+        let bytes = size_of_val(&*welcome.past) + size_of_val(&*welcome.here);
+        self.put_item(Item::Welcome(Box::new(welcome)), bytes)
+    }
+
+    fn put_item(&self, item: Item, bytes: usize) -> bool {
         let mut inside = self.lock();
         if inside.end.is_some() {
             return false;
         }
         let was_empty = inside.outbox.is_empty();
         let largest = if was_empty { 0 } else { inside.largest };
-        let bytes = frame.len().min(largest);
-        inside.largest = frame.len().max(largest);
-        if inside.outbox.put(frame, bytes, self.space) {
+        inside.largest = bytes.max(largest);
+        if inside.outbox.put(item, bytes.min(largest), self.space) {
             drop(inside);
             if was_empty {
                 self.bell.notify_one();
@@ -77,11 +106,11 @@ impl Mailbox {
     }
 
     /// Waits until there is something, and takes it all.
-    pub async fn take(&self) -> VecDeque<Utf8Bytes> {
+    pub async fn take(&self) -> impl Iterator<Item = Utf8Bytes> + Send + use<> {
         loop {
-            let frames = self.lock().outbox.take();
-            if !frames.is_empty() {
-                return frames;
+            let items = self.lock().outbox.take();
+            if !items.is_empty() {
+                return frames(items);
             }
             self.bell.notified().await;
         }
@@ -89,9 +118,9 @@ impl Mailbox {
 
     /// Takes what is left to tell before a farewell. Nothing, where the connection was cut off: that
     /// may have been in the middle of what it was told, and more would leave a gap.
-    pub fn rest(&self) -> VecDeque<Utf8Bytes> {
+    pub fn rest(&self) -> impl Iterator<Item = Utf8Bytes> + Send + use<> {
         let mut inside = self.lock();
-        if inside.end.is_some() { VecDeque::new() } else { inside.outbox.take() }
+        frames(if inside.end.is_some() { VecDeque::new() } else { inside.outbox.take() })
     }
 
     /// Waits until the connection is to be ended.
@@ -125,7 +154,7 @@ mod tests {
             let mailbox = Mailbox::new(Space { frames: 10, bytes: 100 });
             let put = |bytes| mailbox.put("x".repeat(bytes).into());
             assert!(sizes.into_iter().all(put));
-            assert_eq!(mailbox.rest().len(), 3);
+            assert_eq!(mailbox.rest().count(), 3);
             assert!(sizes.into_iter().all(put));
             assert!(!put(1));
         }

@@ -11,8 +11,10 @@ mod hub;
 mod ids;
 mod limits;
 mod mailbox;
+mod mistakes;
 mod room;
 mod store;
+mod welcome;
 
 pub use hub::Hub;
 pub use limits::ChatLimits;

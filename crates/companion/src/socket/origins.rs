@@ -6,6 +6,11 @@
 //! readers, not the server.
 
 use axum::http::{HeaderMap, header};
+use url::Url;
+
+/// Why `null` is no origin to allow.
+const OPAQUE: &str = "a page from a file or in a sandbox sends the origin “null”, and any site can do the same; \
+                      serve the page from a web server";
 
 /// The pages that may connect.
 #[derive(Debug, Clone)]
@@ -28,13 +33,17 @@ impl Origins {
         let Some(origin) = headers.get(header::ORIGIN) else { return Ok(()) };
         let origin = origin.to_str().unwrap_or_default();
         let host = headers.get(header::HOST).and_then(|host| host.to_str().ok());
-        if self.allowed.iter().any(|allowed| allowed == origin) || is_own(origin, host) {
+        if self.allowed.iter().any(|allowed| allowed.eq_ignore_ascii_case(origin))
+            || is_own(origin, host)
+        {
             return Ok(());
         }
-        Err(format!(
-            "pages of {origin:?} may not use this companion; to allow them, start it with \
-             --allow-origin and that address"
-        ))
+        let advice = match self::origin(origin) {
+            Ok(_) => "to allow them, start it with --allow-origin and that address",
+            Err(_) if origin == "null" => OPAQUE,
+            Err(_) => "no browser sends such an origin",
+        };
+        Err(format!("pages of {origin:?} may not use this companion; {advice}"))
     }
 
     /// Whether a request names a host by which this server is known. Browsers do not say the origin of
@@ -68,17 +77,37 @@ fn is_address(host: &str) -> bool {
     name.parse::<std::net::Ipv4Addr>().is_ok() || name.starts_with('[') || name == "localhost"
 }
 
-/// Reads an origin as a browser sends it: a scheme, a host and, where it is not the scheme's own, a
-/// port.
+/// Reads the address of a site or an app, and writes it as a browser sends it (RFC 6454 §6.2): in lower case and
+/// ASCII, and without the default port of its scheme.
 pub fn origin(text: &str) -> Result<String, String> {
-    let right = "write only scheme, host and port, in lower case, such as https://example.org or \
-                 http://127.0.0.1:8080";
-    let host = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
-    let is_host = |host: &str| {
-        let is_part = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.:[]".contains(c);
-        !host.is_empty() && host.chars().all(is_part)
+    let refuse = |why: &str| {
+        Err(format!(
+            "{why}; write it like https://example.org, http://127.0.0.1:8080 or tauri://localhost"
+        ))
     };
-    if host.is_some_and(is_host) { Ok(text.to_owned()) } else { Err(right.to_owned()) }
+    let text = text.trim();
+    if text == "null" {
+        return Err(OPAQUE.to_owned());
+    }
+    if text.contains('*') {
+        return refuse("there are no wildcards, so name each site");
+    }
+    let Some(url) = Url::parse(text).ok().filter(|_| text.contains("://")) else {
+        return refuse("an origin is a scheme, a host and, if needed, a port");
+    };
+    let (scheme, host) = (url.scheme(), url.host_str().unwrap_or_default());
+    if matches!(scheme, "ws" | "wss") {
+        return refuse("name the page that opens the WebSocket, and not the WebSocket");
+    }
+    if host.is_empty() && scheme != "file" {
+        return refuse("the host is missing");
+    }
+    let has_login = !url.username().is_empty() || url.password().is_some();
+    if has_login || url.path().len() > 1 || url.query().or(url.fragment()).is_some() {
+        return refuse("an origin has no login and no path, so it covers the whole site");
+    }
+    let port = url.port().map(|port| format!(":{port}")).unwrap_or_default();
+    Ok(format!("{scheme}://{}{port}", host.to_ascii_lowercase()))
 }
 
 #[cfg(test)]
@@ -114,12 +143,48 @@ mod tests {
 
     #[test]
     fn an_origin_is_written_as_browsers_send_it() {
-        assert!(origin("https://example.org").is_ok() && origin("http://[::1]:8080").is_ok());
-        for text in ["example.org", "https://example.org/", "https://Example.org", "https://", "*"]
-        {
-            assert!(origin(text).is_err_and(|why| why.contains("https://example.org")), "{text}");
+        for (text, sent) in [
+            ("https://example.org", "https://example.org"),
+            (" HTTPS://Example.org:443/", "https://example.org"),
+            ("http://example.org:80", "http://example.org"),
+            ("http://my_host:443", "http://my_host:443"),
+            ("http://[0:0::1]:8080", "http://[::1]:8080"),
+            ("https://bücher.example", "https://xn--bcher-kva.example"),
+            ("tauri://localhost", "tauri://localhost"),
+            ("chrome-extension://abcdef/", "chrome-extension://abcdef"),
+            ("app://.", "app://."),
+            ("file://", "file://"),
+        ] {
+            assert_eq!(origin(text).as_deref(), Ok(sent));
         }
     }
+
+    #[test]
+    fn what_no_browser_sends_is_refused_with_the_reason() {
+        for (text, why) in [
+            ("example.org", "a scheme"),
+            ("localhost:3000", "a scheme"),
+            ("https://", "a host"),
+            ("http://example.org:99999", "a port"),
+            ("https://example.org/chat", "no path"),
+            ("wss://example.org", "name the page"),
+            ("https://*.example.org", "wildcards"),
+            ("null", "web server"),
+        ] {
+            assert!(origin(text).is_err_and(|said| said.contains(why)), "{text}");
+        }
+    }
+
+    #[test]
+    fn the_option_is_recommended_only_where_it_works() {
+        for (sent, works) in [("capacitor://localhost", true), ("null", false), ("a b", false)] {
+            let headers = HeaderMap::from_iter([(header::ORIGIN, HeaderValue::from_static(sent))]);
+            let refusal = Origins::new(Vec::new()).judge(&headers).unwrap_err();
+            assert_eq!(refusal.contains("--allow-origin"), works, "{refusal}");
+            assert_eq!(Origins::new(Vec::from_iter(origin(sent))).judge(&headers).is_ok(), works);
+        }
+    }
+
     #[test]
     fn no_bytes_pass_for_a_page_of_this_server() {
         let origins = Origins::new(Vec::new());

@@ -30,6 +30,7 @@ use super::bounds::{Key, Name, RoomName, Text};
 use super::room::{Entry, Position, Resumed, Weigh};
 use ids::written::Id;
 use serde::{Deserialize, Serialize};
+use std::hash::{DefaultHasher, Hasher};
 
 /// The version of the protocol that is written here. A server refuses others by name.
 pub const VERSION: u32 = 1;
@@ -181,7 +182,8 @@ pub struct Welcome {
     pub resumed: Resumed,
     /// The position before the first of `past`.
     pub from: Position,
-    /// The messages since then, or the latest ones; oldest first.
+    /// The messages since then, or the latest ones; oldest first. Those that would make the frame
+    /// too large follow as [`Tell::Said`].
     pub past: Vec<Said>,
     /// Who is in the room, the client included.
     pub here: Vec<Person>,
@@ -226,6 +228,13 @@ impl Weigh for Spoken {
     fn bytes(&self) -> usize {
         ENTRY_BYTES + self.name.len() + self.text.len()
     }
+
+    /// Without the name, which an author may have changed before the resend.
+    fn digest(&self) -> u64 {
+        let mut hasher = DefaultHasher::new();
+        hasher.write(self.text.as_bytes());
+        hasher.finish()
+    }
 }
 
 impl From<&Entry<Spoken>> for Said {
@@ -260,7 +269,7 @@ pub enum Refusal {
     Full,
     /// Too many requests. The same one may be sent again after a second.
     TooFast,
-    /// The message was first sent too long ago to know whether it was stored. Its author decides
+    /// The room cannot tell whether the message is a copy of a stored one. Its author decides
     /// whether to send it again, with a new number.
     Unknown,
 }

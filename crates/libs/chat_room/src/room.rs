@@ -16,7 +16,8 @@
 //!   the position up to which it had received everything when it first sent the message. If the
 //!   room still holds all that came after that position, it can tell. Otherwise the answer is that
 //!   nobody can know ([`Taken::Unknown`]): never a second copy, never a false promise. A list of all
-//!   numbers would grow for ever.
+//!   numbers would grow for ever. A client that restarts may use a number again. So a message with
+//!   other contents is no duplicate, and neither is one whose author had already received the first.
 //! - **Where does a reader resume?** A position is a number in the stream and the id of the message
 //!   there ([`Position`]). If another id stands there, the stream is not the one that the reader
 //!   knows: the server has lost its history, or a server with fewer messages took over
@@ -29,6 +30,7 @@
 
 use ids::written::Id;
 use std::collections::{BTreeMap, VecDeque};
+use std::hash::{Hash, Hasher};
 
 /// A position in a room's stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -81,8 +83,8 @@ pub enum Taken {
     Waits,
     /// It has been stored before, at this position.
     Stored(Position),
-    /// It was first sent so long ago that nobody can know whether it was stored. Its author
-    /// decides.
+    /// Nobody can know whether it was stored: it was first sent too long ago, or it repeats a
+    /// message that its author had already received. Its author decides.
     Unknown,
 }
 
@@ -115,6 +117,12 @@ pub enum Learnt {
 pub trait Weigh {
     /// Its bytes, or what stands for them.
     fn bytes(&self) -> usize;
+
+    /// A digest of what a resend repeats. By default all messages with one number count as copies.
+    #[doc(hidden)]
+    fn digest(&self) -> u64 {
+        0
+    }
 }
 
 /// How much of its stream a room holds in memory, for members that reconnect and to recognise
@@ -136,8 +144,29 @@ pub struct Room<T> {
     held: VecDeque<Entry<T>>,
     held_bytes: u64,
     waiting: VecDeque<Waiting<T>>,
-    /// The position of each message that is held, by author and number; none while it waits.
-    known: BTreeMap<(u64, u64), Option<Position>>,
+    /// The position of each message that is held; none while it waits.
+    known: BTreeMap<Identity, Option<Position>>,
+}
+
+/// What all copies of a message have in common.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Identity {
+    who: u64,
+    mine: u64,
+    digest: u64,
+}
+
+impl Identity {
+    fn of(who: u64, mine: u64, said: &impl Weigh) -> Identity {
+        Identity { who, mine, digest: said.digest() }
+    }
+}
+
+/// Without the digest, which the fingerprints in released links do not cover.
+impl Hash for Identity {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.who, self.mine).hash(state);
+    }
 }
 
 /// A message that is not stored yet. Its position is known when it is.
@@ -191,7 +220,9 @@ impl<T: Clone + Weigh> Room<T> {
     /// each call.
     pub fn take(&mut self, say: Say<T>, id: Id) -> Taken {
         let Say { who, mine, since, said } = say;
-        match self.known.get(&(who, mine)) {
+        let identity = Identity::of(who, mine, &said);
+        match self.known.get(&identity) {
+            Some(Some(at)) if self.was_received(*at, since) => return Taken::Unknown,
             Some(Some(at)) => return Taken::Stored(*at),
             Some(None) => return Taken::Waits,
             // It may have been stored after the position where it was first sent. Only if
@@ -201,7 +232,7 @@ impl<T: Clone + Weigh> Room<T> {
             }
             None => {}
         }
-        self.known.insert((who, mine), None);
+        self.known.insert(identity, None);
         self.waiting.push_back(Waiting { id, who, mine, said });
         Taken::Waits
     }
@@ -236,9 +267,11 @@ impl<T: Clone + Weigh> Room<T> {
         if entry.at.seq > next {
             return Learnt::Early;
         }
-        if let Some(None) = self.known.get(&(entry.who, entry.mine)) {
-            let is_it =
-                |waiting: &Waiting<T>| (waiting.who, waiting.mine) == (entry.who, entry.mine);
+        let identity = Identity::of(entry.who, entry.mine, &entry.said);
+        if let Some(None) = self.known.get(&identity) {
+            let is_it = |waiting: &Waiting<T>| {
+                Identity::of(waiting.who, waiting.mine, &waiting.said) == identity
+            };
             // A server's own stored messages come in the order in which they wait.
             let index = self.waiting.iter().position(is_it);
             index.and_then(|index| self.waiting.remove(index));
@@ -286,8 +319,13 @@ impl<T: Clone + Weigh> Room<T> {
         (self.held.get(index)?.at == place).then_some(index + 1)
     }
 
+    /// Whether an author who had received everything up to `since` had the entry at `at`.
+    fn was_received(&self, at: Position, since: Option<Position>) -> bool {
+        since.is_some_and(|since| since.seq >= at.seq && self.index_after(since).is_some())
+    }
+
     fn append(&mut self, entry: Entry<T>) {
-        self.known.insert((entry.who, entry.mine), Some(entry.at));
+        self.known.insert(Identity::of(entry.who, entry.mine, &entry.said), Some(entry.at));
         self.held_bytes += entry.said.bytes() as u64;
         self.held.push_back(entry);
         while self.held.len() > self.hold.entries as usize
@@ -298,8 +336,9 @@ impl<T: Clone + Weigh> Room<T> {
             self.floor = oldest.at;
             // A message that is resent after it was forgotten may stand in the stream twice; only
             // the later copy is known then.
-            if self.known.get(&(oldest.who, oldest.mine)) == Some(&Some(oldest.at)) {
-                self.known.remove(&(oldest.who, oldest.mine));
+            let identity = Identity::of(oldest.who, oldest.mine, &oldest.said);
+            if self.known.get(&identity) == Some(&Some(oldest.at)) {
+                self.known.remove(&identity);
             }
         }
     }

@@ -63,6 +63,9 @@ async fn what_is_said_again_is_stored_once() {
     assert!(matches!(stored, Tell::Stored { at, .. } if at == welcome.past[0].at()), "{stored:?}");
     ada.say(2, None, "twice").await;
     assert_eq!(ada.said().await.unwrap()[0].seq, 2);
+    // As after a restart of the client, which counts from 1 again.
+    ada.say(1, Some(Position::START), "another text").await;
+    assert_eq!(texts(&ada.said().await.unwrap()), ["another text"]);
 }
 
 #[tokio::test]
@@ -112,8 +115,8 @@ async fn refusals_say_what_would_be_right() {
     let (mut ada, _) = Client::join(server.address, "Ada", None).await;
     let long = "x".repeat(2_001);
     for (frame, why, text, mine) in [
-        ("{", Refusal::Invalid, "EOF", None),
-        ("{\"shout\":{}}", Refusal::Invalid, "unknown variant", None),
+        ("{", Refusal::Invalid, "not JSON at line 1, column 1", None),
+        ("{\"shout\":{}}", Refusal::Invalid, "one of the keys join, say", None),
         ("{\"typing\":{\"room\":\"elsewhere\"}}", Refusal::NotJoined, "join", None),
         (
             &format!("{{\"say\":{{\"room\":\"{ROOM}\",\"mine\":7,\"text\":\"{long}\"}}}}"),

@@ -255,7 +255,7 @@ impl Task {
         let past = past.map(Said::from).collect();
         let who = guest.who;
         let welcome = Welcome { room: self.name.clone(), who, resumed, from, past, here };
-        guest.mailbox.tell(&Tell::Welcome(welcome));
+        guest.mailbox.welcome(welcome);
         if self.retry.is_some() {
             guest.mailbox.tell(&Tell::Waiting { room: self.name.clone(), waiting: true });
         }
@@ -298,8 +298,8 @@ impl Task {
                 mailbox.tell(&Tell::Stored { room: self.name.clone(), mine, at });
             }
             Taken::Unknown => {
-                let text = "this message is too old to know whether it was stored: send it as \
-                            a new one, or drop it"
+                let text = "the room cannot tell whether this message is stored already: send it \
+                            with another `mine` if it is new, or drop it"
                     .to_owned();
                 self.refuse(mailbox, Some(mine), Refusal::Unknown, text);
             }

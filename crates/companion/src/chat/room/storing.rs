@@ -15,10 +15,9 @@ use super::{Command, Guest, Task, refuse};
 use crate::chat::hub::Hub;
 use crate::chat::mailbox::Mailbox;
 use crate::chat::store::{Batch, Opened, StoreError, Stored};
+use crate::chat::welcome::SAID_MAX;
 use crate::metrics::Counted;
 
-/// Messages that are told together at most.
-const TOLD: usize = 100;
 /// Between two attempts at a store that does not answer: the first, and the longest.
 const RETRY: (Duration, Duration) = (Duration::from_millis(100), Duration::from_secs(5));
 
@@ -217,7 +216,7 @@ impl Task {
                 told.push(Said::from(&entry));
             }
         }
-        for said in told.chunks(TOLD) {
+        for said in told.chunks(SAID_MAX) {
             self.tell_all(&Tell::Said { room: self.name.clone(), said: said.to_vec() });
             self.hub.metrics.delivered.inc_by((said.len() * self.members.len()) as u64);
         }

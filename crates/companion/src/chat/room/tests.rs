@@ -115,3 +115,23 @@ async fn what_waits_for_the_store_is_bounded_in_bytes() {
     let (most, each) = (WAITING.bytes as usize, 5_000);
     assert!((most..most + each).contains(&task.room.waiting_bytes()));
 }
+
+#[tokio::test]
+async fn a_client_catches_up_in_all_its_rooms_at_once() {
+    let hub = hub(&["--history", "memory"]).await;
+    let mut task = task(&hub);
+    let said =
+        Spoken { name: "Bo".try_into().unwrap(), text: "\"".repeat(900).try_into().unwrap() };
+    for mine in 1..=1_000 {
+        task.room.take(Say { who: 8, mine, since: None, said: said.clone() }, at(mine).id);
+        task.room.settle();
+    }
+    let mailbox = Arc::new(Mailbox::new(hub.limits.space()));
+    for _ in 0..16 {
+        let (name, mailbox) = ("Ada".try_into().unwrap(), Arc::clone(&mailbox));
+        task.join(Guest { who: Id::new(7), number: 1, name, mailbox }, Some(Position::START));
+        task.members.clear();
+    }
+    let received = mailbox.rest().map(|frame| frame.matches(r#""name":"Bo""#).count());
+    assert_eq!(received.sum::<usize>(), 16_000);
+}

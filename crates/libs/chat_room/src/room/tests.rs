@@ -4,6 +4,10 @@ impl Weigh for char {
     fn bytes(&self) -> usize {
         1
     }
+
+    fn digest(&self) -> u64 {
+        u64::from(*self)
+    }
 }
 
 const HOLD: Hold = Hold { entries: 3, bytes: 100 };
@@ -33,13 +37,46 @@ fn at(seq: u64) -> Position {
 #[test]
 fn what_is_said_again_is_stored_once() {
     let mut room = room("ab");
-    let again = |mine, since| Say { since: Some(at(since)), ..say(7, mine, 'x') };
+    let again = |mine, since| Say { since: Some(at(since)), ..say(7, mine, 'b') };
     assert_eq!(room.take(again(2, 1), Id::new(900)), Taken::Stored(at(2)));
     assert_eq!(room.take(again(3, 2), Id::new(901)), Taken::Waits);
     assert_eq!(room.take(again(3, 2), Id::new(902)), Taken::Waits);
     assert_eq!(room.waits(), 1);
     assert_eq!(room.settle().map(|entry| entry.at.seq), Some(3));
     assert_eq!(room.settle(), None);
+}
+
+#[test]
+fn a_repeated_number_with_another_text_is_another_message() {
+    let mut room = room("a");
+    assert_eq!(room.take(say(7, 1, 'b'), Id::new(102)), Taken::Waits);
+    // Also while the one before it still waits.
+    assert_eq!(room.take(say(7, 1, 'c'), Id::new(103)), Taken::Waits);
+    while room.settle().is_some() {}
+    assert_eq!(text(room.held()), "abc");
+    for (seq, said) in (1..).zip("abc".chars()) {
+        assert_eq!(room.take(say(7, 1, said), Id::new(900)), Taken::Stored(at(seq)));
+    }
+}
+
+#[test]
+fn another_servers_entry_with_the_same_number_does_not_replace_a_waiting_text() {
+    let mut room = room("");
+    room.take(say(7, 1, 'b'), Id::new(102));
+    room.learn(Entry { at: at(1), who: 7, mine: 1, said: 'a' });
+    room.settle();
+    assert_eq!(text(room.held()), "ab");
+}
+
+#[test]
+fn the_same_text_from_an_author_who_had_received_it_is_not_acknowledged() {
+    let mut room = room("ab");
+    let again = |since| Say { since: Some(since), ..say(7, 1, 'a') };
+    assert_eq!(room.take(again(at(1)), Id::new(900)), Taken::Unknown);
+    assert_eq!(room.take(again(at(0)), Id::new(900)), Taken::Stored(at(1)));
+    // A position in another stream says nothing about this one.
+    let foreign = Position { seq: 2, id: Id::new(5) };
+    assert_eq!(room.take(again(foreign), Id::new(900)), Taken::Stored(at(1)));
 }
 
 #[test]

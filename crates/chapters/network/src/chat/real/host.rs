@@ -175,7 +175,7 @@ impl<S: Shelf> Host<S> {
         let at = match next.take(say, id) {
             Taken::Stored(at) => at,
             Taken::Unknown => {
-                let text = "This message is too old to know whether it was stored.";
+                let text = "The room cannot tell whether this message is stored already.";
                 let (room, text, why) = (Some(room), text.to_owned(), Refusal::Unknown);
                 let refused = Tell::Refused { room, mine: Some(mine), why, text };
                 return outs.push(Out::Tell(line, refused));
