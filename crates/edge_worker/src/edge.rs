@@ -99,6 +99,9 @@ fn head(status: u16, mut fields: Vec<(String, String)>, told: Told) -> String {
 fn plan(request: &Head, stored: Option<&Stored>, now_ms: i64) -> String {
     let Some(stored) = stored else { return "forward\n".to_owned() };
     let how = match stored.terms.reuse(&Wishes::of(&request.fields), now_ms) {
+        Reuse::Validate if !validation::can_confirm(stored.status) => {
+            return "forward\n".to_owned();
+        }
         Reuse::Validate => {
             let mut text = "forward\n".to_owned();
             let conditions =
@@ -139,7 +142,11 @@ fn settle(request: &Head, stored: Option<Stored>, came: Head, exchange: Exchange
         return format!("nothing\n\n{}", head(504, Vec::new(), told));
     };
     match stored {
-        Some(stored) if status == 304 && validation::confirms(&stored.fields, &came.fields) => {
+        Some(stored)
+            if status == 304
+                && validation::can_confirm(stored.status)
+                && validation::confirms(&stored.fields, &came.fields) =>
+        {
             renew(request, stored, came, exchange, forwarded)
         }
         _ => match Stored::keep(request, status, came.fields.clone(), exchange) {

@@ -56,6 +56,17 @@ fn what_was_never_fresh_serves_only_after_validation() {
 }
 
 #[test]
+fn a_stale_error_or_redirect_is_fetched_without_conditions() {
+    for status in ["404", "301"] {
+        let (_, kept) = settled("", &PAGE.replace("200", status), NOW);
+        assert_eq!(
+            ask(&format!("plan {}\n\nGET /a\n\n{}", NOW + 10_000, kept.trim_end())),
+            "forward\n"
+        );
+    }
+}
+
+#[test]
 fn what_must_not_be_kept_is_not() {
     let (came, kept) = settled("", "200\ncache-control: private, max-age=10", NOW);
     assert!(came.starts_with("came\n200\n") && came.ends_with("; detail=private"), "{came}");

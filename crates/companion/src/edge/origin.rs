@@ -81,7 +81,7 @@ impl std::str::FromStr for Address {
     type Err = NoAddress;
 
     fn from_str(text: &str) -> Result<Self, NoAddress> {
-        let parts = text.parse::<Uri>().map_err(|_| NoAddress)?.into_parts();
+        let parts = text.trim().parse::<Uri>().map_err(|_| NoAddress)?.into_parts();
         let is_bare = parts.path_and_query.is_none_or(|path| path == "/");
         match (parts.scheme, parts.authority) {
             (Some(scheme), Some(authority))

@@ -413,6 +413,9 @@ fn date_ms(answer: &HeaderMap) -> Option<i64> {
 
 /// The request with the validators of what is stored, if any can confirm it for this request.
 fn with_conditions(request: &HeaderMap, old: &Stored) -> Option<HeaderMap> {
+    if !validation::can_confirm(old.head.status.as_u16()) {
+        return None;
+    }
     let mut conditional = None;
     for (name, value) in
         validation::conditions_for(&Map(request), &Map(&old.head.headers), &old.terms)

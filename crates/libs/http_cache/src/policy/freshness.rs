@@ -51,13 +51,16 @@ pub fn lifetime<F: Fields>(
     if !directives.public && !HEURISTIC.contains(&response.status) {
         return Lifetime::Unknown;
     }
+    if response.status >= 400 {
+        // The date of an error page says nothing about how long the error lasts.
+        return Lifetime::Heuristic(i64::from(rules.negative_s) * 1000);
+    }
     match fields.first("last-modified").and_then(date::parse) {
         Some(modified_ms) => {
             let unchanged_ms = date_ms.saturating_sub(modified_ms).max(0);
             let guess_ms = unchanged_ms / 100 * i64::from(rules.heuristic_percent);
             Lifetime::Heuristic(guess_ms.min(i64::from(rules.heuristic_s_max) * 1000))
         }
-        None if response.status >= 400 => Lifetime::Heuristic(i64::from(rules.negative_s) * 1000),
         None => Lifetime::Unknown,
     }
 }

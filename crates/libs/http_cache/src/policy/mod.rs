@@ -16,7 +16,8 @@
 //!    [`vary::names`], for its [`vary::variant`]. Ask [`Terms::reuse`]: fresh, usable while it is being
 //!    validated, or to be validated first. Answer with [`Terms::age_s`] as `Age`. A request that waited
 //!    for another one's response gets it only where [`Terms::serves_waiters`].
-//! 3. **It has to be validated.** Add [`validation::conditions_for`] to the request for the origin. On a
+//! 3. **It has to be validated.** If a 304 [`validation::can_confirm`] its status, add
+//!    [`validation::conditions_for`] to the request for the origin. On a
 //!    304 that [`validation::confirms`] what is stored, replace the fields for which
 //!    [`validation::replaces`] is true, and ask [`keep`] again. On an error [`Terms::outlives`]
 //!    says whether the stored response will do.

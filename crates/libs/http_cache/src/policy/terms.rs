@@ -83,16 +83,18 @@ pub fn keep<Q: Fields, S: Fields>(
     if is_doubtful(&terms, fresh, has_cookie, exchange.answered_ms) && !directives.is_for_all() {
         terms.fresh_ms = 0;
     }
-    if terms.is_never_fresh() {
-        // It may be one user's page, so only the origin can allow its stale use.
+    let is_passing_error = response.status >= 400 && !matches!(fresh, Lifetime::Explicit(_));
+    if terms.is_never_fresh() || is_passing_error {
+        // It may be one user's page, or an error that is over. Only the origin can allow its stale use.
         terms.disconnected_ms = terms.erring_ms;
     }
-    let has_validator =
-        validation::conditions_for(request.fields, response.fields, &terms).next().is_some();
+    let can_confirm = validation::can_confirm(response.status);
+    let has_validator = can_confirm
+        && validation::conditions_for(request.fields, response.fields, &terms).next().is_some();
     let is_useful = terms.is_fresh(exchange.answered_ms) && !terms.is_always_validated;
     match fresh {
         // Its date would confirm a signed-in user's page for an anonymous visitor.
-        _ if !has_validator && response.fields.first("last-modified").is_some() => {
+        _ if can_confirm && !has_validator && response.fields.first("last-modified").is_some() => {
             Err(Refusal::Useless)
         }
         Lifetime::Unknown if !has_validator => Err(Refusal::Useless),

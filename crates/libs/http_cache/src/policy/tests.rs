@@ -64,6 +64,8 @@ fn what_is_not_stored_and_why() {
         (&[], 201, &[TEN_HOURS_AGO], None),
         (&[], 404, &[], None),
         (&[], 403, &[], Some(Refusal::Useless)),
+        (&[], 403, &[TAG], Some(Refusal::Useless)),
+        (&[], 302, &[TEN_HOURS_AGO], Some(Refusal::Useless)),
     ];
     for (request, status, response, refusal) in cases {
         assert_eq!(keep_for(request, *status, response).err(), *refusal, "{status} {response:?}");
@@ -81,9 +83,11 @@ fn how_long_it_is_fresh() {
         (200, &[expires, TAG], 3600),
         (200, &[("expires", "0"), TAG], 0),
         (200, &[NOW, TEN_HOURS_AGO], 3600),
-        (404, &[NOW, TEN_HOURS_AGO], 3600),
+        (301, &[NOW, TEN_HOURS_AGO], 3600),
+        (404, &[NOW, TEN_HOURS_AGO, TAG], 5),
+        (410, &[NOW, TEN_HOURS_AGO], 5),
         (201, &[NOW, TEN_HOURS_AGO], 0),
-        (599, &[NOW, TEN_HOURS_AGO, ("cache-control", "public")], 3600),
+        (599, &[NOW, TEN_HOURS_AGO, ("cache-control", "public")], 5),
         (404, &[], 5),
         (200, &[("cache-control", "no-store"), ("cdn-cache-control", "max-age=7")], 7),
         (200, &[("cdn-cache-control", "max-age=7"), expires], 7),
@@ -93,6 +97,14 @@ fn how_long_it_is_fresh() {
         let terms = keep_for(&[], *status, response).unwrap();
         assert_eq!(terms.fresh_ms, fresh_s * 1000, "{status} {response:?}");
     }
+}
+
+#[test]
+fn an_error_without_a_ttl_does_not_stand_in_for_an_unreachable_origin() {
+    let outlives =
+        |fields| keep_for(&[], 404, fields).unwrap().outlives(Fault::Disconnected, NOW_MS + 10_000);
+    assert!(!outlives(&[]));
+    assert!(outlives(&[("cache-control", "max-age=5")]));
 }
 
 /// RFC 9111 §4.2.4, RFC 5861 §3 and §4.

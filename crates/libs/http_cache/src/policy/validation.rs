@@ -4,6 +4,12 @@ use super::conditional::opaque;
 use super::fields::{Fields, unquoted};
 use super::{Terms, passing};
 
+/// Whether a 304 can confirm a stored response with this status. An origin evaluates conditions only where it would
+/// answer with 2xx (RFC 9110 §13.2.1). So a 304 for a stored error or redirect means that there is a page by now.
+pub fn can_confirm(status: u16) -> bool {
+    (200..300).contains(&status)
+}
+
 /// The conditions to put on the request for the origin: name and value of each field
 /// (RFC 9111 §4.3.1). None where the stored response has no validator.
 pub fn conditions(stored: &impl Fields) -> impl Iterator<Item = (&'static str, &[u8])> {

@@ -330,6 +330,20 @@ const CASES: &[(&str, &[Step])] = &[
         ],
     ),
     (
+        "a 304 does not renew a stored error",
+        &[
+            step(
+                "GET",
+                Some(
+                    "404 | cache-control: max-age=60, stale-if-error=60 | age: 70 | etag: \"a\" | gone",
+                ),
+                "404 | fwd=uri-miss; stored",
+            ),
+            step("GET", Some("304 | etag: \"a\""), "304 | fwd=stale"),
+            step("GET", Some("200 | etag: \"a\" | new"), "200 | fwd=stale | body new"),
+        ],
+    ),
+    (
         "a part that is not stored comes from the origin",
         &[
             seen(
