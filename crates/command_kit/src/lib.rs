@@ -15,3 +15,4 @@ pub mod scope;
 pub mod size;
 pub mod status_line;
 pub mod text_file;
+pub mod values;

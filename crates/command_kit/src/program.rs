@@ -11,6 +11,7 @@ use clap::{Command, FromArgMatches};
 
 use crate::misplaced::with_tip;
 use crate::output::{BAD_INPUT, BadInput, note};
+use crate::values::with_form;
 
 /// `EX_SOFTWARE`.
 const FAILED: u8 = 70;
@@ -51,7 +52,7 @@ pub fn warn(line: impl Display) {
 pub fn exit_with_usage(error: clap::Error) -> ExitCode {
     let code = if error.use_stderr() { BAD_INPUT } else { 0 };
     // The reader of the output may be gone.
-    let _ = with_tip(error).print();
+    let _ = with_form(with_tip(error)).print();
     code.into()
 }
 

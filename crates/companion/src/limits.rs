@@ -112,7 +112,7 @@ const TIME_MAX: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 /// Reads a time with its unit, such as `10s`, `500ms` or `2m`.
 pub fn time(text: &str) -> Result<Duration, String> {
     let time = humantime::parse_duration(text)
-        .map_err(|error| format!("{error}; write a number and a unit, such as 500ms, 10s or 2m"))?;
+        .map_err(|_| "write a number and a unit, such as 500ms, 10s or 2m")?;
     if time.is_zero() || time > TIME_MAX {
         return Err("must be above zero and at most 7days".to_owned());
     }

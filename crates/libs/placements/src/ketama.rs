@@ -39,11 +39,9 @@ impl Ketama {
     /// # Errors
     /// [`Cannot::TooManyPoints`] above 52,428 servers.
     pub fn new(members: Members) -> Result<Self, Cannot> {
-        let total = members.weight();
-        let servers = u64::from(members.count());
+        let (servers, total) = (u64::from(members.count()), members.weight());
         check_count(REPETITIONS * POINTS_PER_DIGEST * servers)?;
-        let digests = |shard: &Shard| REPETITIONS * servers * u64::from(shard.weight) / total;
-        let points = members.shards().iter().flat_map(|shard| points(shard, digests(shard)));
+        let points = members.shards().iter().flat_map(|it| points(it, digests(it, servers, total)));
         let continuum = Continuum::new(points.collect())?;
         Ok(Self { members, continuum })
     }
@@ -81,6 +79,19 @@ impl Placement for Ketama {
         *self = Self::new(change.members().clone())?;
         Ok(())
     }
+}
+
+fn digests(shard: &Shard, servers: u64, total_weight: u64) -> u64 {
+    REPETITIONS * servers * u64::from(shard.weight) / total_weight
+}
+
+/// Whether libmemcached, which computes a server's share as `float`, gives any server another number of digests.
+pub(crate) fn differs_in_single_precision(members: &Members) -> bool {
+    let (servers, total) = (u64::from(members.count()), members.weight());
+    members.shards().iter().any(|shard| {
+        let share = shard.weight as f32 / total as f32;
+        (share * REPETITIONS as f32 * servers as f32) as u64 != digests(shard, servers, total)
+    })
 }
 
 fn points(shard: &Shard, digests: u64) -> impl Iterator<Item = Point> {

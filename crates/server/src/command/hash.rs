@@ -1,5 +1,6 @@
 //! `faultline hash`: the consistent-hashing lab's model on your own keys and shards.
 
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -7,13 +8,14 @@ use std::process::ExitCode;
 
 use anyhow::Context;
 use clap::Args;
-use command_kit::output::{bad_input, print, print_json};
+use command_kit::output::{bad_input, note, print, print_json};
 use kernel::{Cue, Deed, Frame, Machine, Nature, World};
 use labs_sharding::hash_ring::export::{self, Reader};
 use labs_sharding::hash_ring::key_file::{self, FILE_BYTES_MAX};
 use labs_sharding::hash_ring::model::{Fact, State};
 use labs_sharding::hash_ring::movement::Movement;
 use labs_sharding::hash_ring::{HashRing, Setup, comparison, shard_file, words};
+use placements::compatibility;
 use placements::keys::{KEYS_MAX, Keys};
 use placements::members::{Members, Shard};
 use placements::spread::Spread;
@@ -134,12 +136,15 @@ impl Hash {
         }
         let frame = frame(&world)?;
         let placed = frame.model.placed(frame.state);
+        let notes = self.notes(&frame);
         if self.json {
             let mut json = self.json(&frame, &before, empty_lines);
             json["read_as"] = read_as.iter().map(|it| &*it.said).collect();
             json["rows_read"] = read_as.iter().filter_map(|it| it.tally.as_deref()).collect();
-            print_json(&json)?;
-        } else if self.csv {
+            json["notes"] = notes.into();
+            return print_json(&json).map(|()| ExitCode::SUCCESS);
+        }
+        if self.csv {
             let (keys, members) = (frame.model.places().keys(), frame.state.cluster.members());
             eprint!("{}", lines(&frame, &before, empty_lines));
             if self.csv_header {
@@ -149,7 +154,20 @@ impl Hash {
         } else {
             print(&lines(&frame, &before, empty_lines))?;
         }
+        notes.iter().for_each(note);
         Ok(ExitCode::SUCCESS)
+    }
+
+    /// How a real client differs, before or after the changes. Only a key's own shard or named servers can be compared.
+    fn notes(&self, frame: &Frame<'_, HashRing>) -> Vec<&'static str> {
+        let has_own_shards = !self.nodes.is_empty() || self.cluster.is_some();
+        if !(self.csv || has_own_shards && self.strategy == Kind::Ketama) {
+            return Vec::new();
+        }
+        let before = frame.state.movements.iter().map(|movement| &movement.before);
+        let clusters = before.chain([&frame.state.cluster]);
+        let notes = clusters.flat_map(|it| compatibility::notes(self.strategy, it.members()));
+        BTreeSet::from_iter(notes).into_iter().collect()
     }
 
     fn setup(&self) -> Setup {
@@ -182,10 +200,22 @@ impl Hash {
         if self.nodes.is_empty() {
             return setup.members().map_err(bad_input);
         }
-        let nodes = (1..).zip(&self.nodes).map(|(id, node)| shard(id, node));
-        let mut shards = nodes.collect::<Result<Vec<_>, _>>()?;
-        let note = shard_file::scale_weights(&mut shards);
-        read_as.extend(note.map(|note| Reading { said: format!("--nodes: {note}"), tally: None }));
+        // A list may come from a file, with a line for each shard.
+        let nodes = self.nodes.iter().flat_map(|node| node.trim().split('\n'));
+        let shards = (1..).zip(nodes).map(|(id, node)| shard(id, node));
+        let mut shards = shards.collect::<Result<Vec<_>, _>>()?;
+        let is_list = |shard: &&Shard| shard.name.contains(|c: char| c == ';' || c.is_whitespace());
+        let doubt = shards.iter().find(is_list).map(|shard| {
+            format!(
+                "{} is read as one name. Only commas separate shards.",
+                tables::quoted(&shard.name)
+            )
+        });
+        for said in
+            doubt.into_iter().chain(shard_file::scale_weights(&mut shards).map(str::to_owned))
+        {
+            read_as.push(Reading { said: format!("--nodes: {said}"), tally: None });
+        }
         Members::new(shards).map_err(bad_input)
     }
 
@@ -256,11 +286,12 @@ fn shard(id: u32, node: &str) -> anyhow::Result<Shard> {
     let (name, weight) = match node.rsplit_once('=') {
         None => (node, 1),
         Some((name, weight)) => {
-            let weight = weight.parse();
+            let weight = weight.trim().parse();
             let bad = |_| bad_input(format!("“{node}”: a weight is a whole number, as in a=3"));
             (name, weight.map_err(bad)?)
         }
     };
+    let name = name.trim();
     if name.is_empty() {
         return Err(bad_input("a shard has no name: write one between the commas"));
     }

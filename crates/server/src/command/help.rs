@@ -138,4 +138,43 @@ mod tests {
             }
         }
     }
+
+    #[test]
+    fn no_option_refuses_a_value_in_the_words_of_a_parser() {
+        let raw = [
+            "invalid digit",
+            "cannot parse",
+            "failed to parse",
+            "error parsing",
+            "is not in",
+            "target type",
+            "non-zero type",
+            "float literal",
+            "socket address",
+            "expected number",
+            "invalid character",
+            "u64",
+        ];
+        let mut program = Faultline::command();
+        program.build();
+        let mut commands = Vec::from_iter(program.get_subcommands());
+        let (mut tried, mut wrong) = (0, Vec::new());
+        while let Some(command) = commands.pop() {
+            commands.extend(command.get_subcommands());
+            for option in command.get_arguments().filter_map(|it| it.get_long()) {
+                for value in
+                    ["", "0", "-1", "a\u{1}=b", "10k", "1.5", "99999999999", &"9".repeat(30)]
+                {
+                    let line = ["faultline", &format!("--{option}={value}")].map(str::to_owned);
+                    let Err(error) = command.clone().try_get_matches_from(line) else { continue };
+                    if error.kind() == clap::error::ErrorKind::ValueValidation {
+                        let said = command_kit::values::with_form(error).to_string();
+                        wrong.extend(raw.iter().any(|it| said.contains(it)).then_some(said));
+                        tried += 1;
+                    }
+                }
+            }
+        }
+        assert!(tried > 300 && wrong.is_empty(), "{tried}: {}", wrong.concat());
+    }
 }

@@ -8,6 +8,7 @@ use std::process::ExitCode;
 use anyhow::Context;
 use clap::{Args, ValueEnum};
 use command_kit::links;
+use command_kit::program::warn;
 use tracing_subscriber::filter::Targets;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
@@ -42,8 +43,7 @@ pub struct Serve {
         long,
         env = links::LISTEN_VARIABLE,
         value_name = "ADDR",
-        default_value = links::LISTEN,
-        value_parser = address
+        default_value = links::LISTEN
     )]
     listen: SocketAddr,
 
@@ -55,7 +55,7 @@ pub struct Serve {
     /// How much to log to standard error: off, error, warn, info or debug. A part of the program
     /// can have a level of its own, as in `warn,server::accept=debug`. The part of a URL after the
     /// `?` is never logged.
-    #[arg(long, env = "FAULTLINE_LOG", value_name = "LEVEL", default_value = "info")]
+    #[arg(long, env = "FAULTLINE_LOG", value_name = "LEVEL", default_value = "info", value_parser = log_levels)]
     log: Targets,
 
     /// Format of the log.
@@ -133,9 +133,10 @@ fn pages(asked: Option<PathBuf>, packed: Option<PackedSite>) -> Pages {
     }
 }
 
-fn address(text: &str) -> Result<SocketAddr, String> {
-    text.parse()
-        .map_err(|_| "write an IP address and a port, such as 127.0.0.1:3000 or [::1]:3000".into())
+fn log_levels(text: &str) -> Result<Targets, &'static str> {
+    text.parse().map_err(
+        |_| "write off, error, warn, info or debug, or a list like warn,server::edge=debug",
+    )
 }
 
 /// Lets a target such as `server::edge`, which is its public path, also name the module in the crate `companion`.
@@ -147,6 +148,13 @@ fn with_companion(targets: Targets) -> Targets {
 }
 
 fn start_log(targets: Targets, format: LogFormat) {
+    // A word that is no level, such as `warning`, is read as the name of a part.
+    let is_own = |(part, _): (&str, _)| part.starts_with("server") || part.starts_with("companion");
+    if targets.default_level().is_none() && !targets.iter().any(is_own) {
+        warn(
+            "--log names no level, so the server logs nothing: write off, error, warn, info or debug",
+        );
+    }
     let lines = tracing_subscriber::fmt::layer().with_writer(std::io::stderr);
     let registry = tracing_subscriber::registry().with(with_companion(targets));
     match format {

@@ -45,6 +45,24 @@ fn csv_has_a_line_a_key_and_the_figures_stand_aside() {
 }
 
 #[test]
+fn spaces_and_line_ends_are_no_part_of_a_name() {
+    let placed = |nodes| faultline(&["hash", "--nodes", nodes, "--generate", "50", "--csv"], b"");
+    for nodes in ["a, b, c = 2", " a ,b,\u{a0}c=2 ", "a\r\nb\r\nc=2\r\n", "a,\n  b,\n  c=2"] {
+        assert_eq!(placed(nodes).out, placed("a,b,c=2").out, "{nodes:?}");
+    }
+    assert!(placed("a b c").err.contains("\"a b c\" is read as one name"));
+}
+
+#[test]
+fn a_note_says_where_a_real_client_places_keys_differently() {
+    let run = |line: &str| faultline(&Vec::from_iter(line.split(' ')), b"");
+    assert!(run("hash --strategy jump --csv").err.contains("XXH3"));
+    assert!(run("hash --strategy ketama --shards 24 --add 1 --csv").err.contains("libmemcached"));
+    let json = run("hash --strategy ketama --nodes a:11211,b:11211 --json").json();
+    assert!(json["notes"][0].as_str().unwrap().contains("port 11211"));
+}
+
+#[test]
 fn a_column_of_a_csv_file_holds_the_keys() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("keys.csv");

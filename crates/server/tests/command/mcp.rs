@@ -105,8 +105,10 @@ async fn an_assistant_learns_the_format_and_has_a_design_fixed() {
 async fn released_tools_keep_their_arguments_and_require_no_more() {
     let session = Session::start(ClientLifecycleMode::Initialize).await;
     let tools = session.client.list_all_tools().await.unwrap();
-    let samples =
-        [include_str!("../released/4ecd1adb/mcp.tsv"), include_str!("../released/a8caf2b8/mcp.tsv")];
+    let samples = [
+        include_str!("../released/4ecd1adb/mcp.tsv"),
+        include_str!("../released/a8caf2b8/mcp.tsv"),
+    ];
     let released = Vec::from_iter(samples.into_iter().flat_map(rows));
     for row in &released {
         let [name, argument, kind, _, values, ..] = row[..] else { panic!("{row:?}") };

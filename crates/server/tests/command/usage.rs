@@ -45,6 +45,22 @@ fn input_for_another_command_gets_the_name_of_that_command() {
 }
 
 #[test]
+fn a_refused_value_gets_the_right_form() {
+    for (line, form) in [
+        ("serve --edge 3001", "such as 127.0.0.1:3001"),
+        ("origin --listen localhost:8080", "such as 127.0.0.1:8080"),
+        ("serve --edge-store-bytes 256MB", "such as 1048576"),
+        ("serve --edge-store-bytes 256", "at least 1048576"),
+        ("serve --rooms-max 0", "from 1 to 1000000"),
+        ("id --count 10k", "digits alone"),
+        ("id --own 41,10,12 --epoch 2024-01-01", "1704067200000"),
+        ("ws ws://127.0.0.1:1 --ping often", "such as 500ms"),
+    ] {
+        refused(&Vec::from_iter(line.split(' ')), b"", form);
+    }
+}
+
+#[test]
 fn text_has_urls_that_are_taken_back_and_json_has_fragments() {
     let check = "check textbook-two-phase-commit --param managers=2";
     for (option, base) in

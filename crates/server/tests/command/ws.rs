@@ -105,6 +105,34 @@ fn a_login_and_a_query_without_a_path_reach_the_server() {
 }
 
 #[test]
+fn a_refusal_is_reported_with_its_cause() {
+    for (head, body, cause) in [
+        ("1.1 307 Moved\r\nLocation: /feed/\r\nContent-Length: 0", "", "Location: /feed/"),
+        (
+            "1.1 401 No\r\nContent-Length: 22",
+            "{\n\"error\": \"expired\"\n}",
+            "{ \"error\": \"expired\" }",
+        ),
+        (
+            "1.1 403 No\r\nTransfer-Encoding: chunked",
+            "4\r\nbad \r\n5\r\ntoken\r\n0\r\n\r\n",
+            "Forbidden: bad token\n",
+        ),
+        ("1.0 404 No", "<html><title>No such feed</title>", "404 Not Found: No such feed\n"),
+    ] {
+        let address = serve(move |mut stream| async move {
+            assert!(stream.read(&mut [0; 1_024]).await.unwrap() > 0);
+            stream.write_all(format!("HTTP/{head}\r\n\r\n").as_bytes()).await.unwrap();
+            // The body comes in a packet of its own.
+            tokio::time::sleep(std::time::Duration::from_millis(20)).await;
+            let _ = stream.write_all(body.as_bytes()).await;
+        });
+        let done = faultline(&["ws", &format!("ws://{address}/")], b"");
+        assert!(done.code == Some(70) && done.err.contains(cause), "{}", done.err);
+    }
+}
+
+#[test]
 fn a_closed_output_closes_the_connection() {
     let (reader, output) = std::io::pipe().unwrap();
     drop(reader);
@@ -136,7 +164,7 @@ fn a_server_that_does_not_agree_is_quoted() {
     assert_eq!(done.out, "");
     refused(&["ws", "http://127.0.0.1/"], b"", "ws://127.0.0.1:3000/ws/echo");
     refused(&["ws", "ws://127.0.0.1/", "--header", "none"], b"", "Cookie: a=b");
-    refused(&["ws", "ws://127.0.0.1/", "--close", "99"], b"", "1000..=4999");
+    refused(&["ws", "ws://127.0.0.1/", "--close", "99"], b"", "from 1000 to 4999");
 }
 
 #[test]

@@ -4,6 +4,7 @@
 //!
 //! Sources: Discord, *API reference: Message formatting* and *Image formatting*.
 
+use super::number::SNOWFLAKE_DIGITS_MIN;
 use super::{Form, ReadError, Reading, instagram};
 use crate::layout::{DISCORD, Layout, MASTODON, TWITTER};
 use std::fmt;
@@ -106,6 +107,25 @@ pub fn mention(text: &str) -> Option<Result<Vec<Reading>, ReadError>> {
     Some(id.map(|id| {
         vec![Reading { id, form: Form::Mention, names: Some(names), layout: Some(DISCORD) }]
     }))
+}
+
+/// The ids in `CHANNEL-MESSAGE`, which Discord's “Copy ID” gives with Shift held; `None` where the text is another.
+pub fn pair(text: &str) -> Option<Result<Vec<Reading>, ReadError>> {
+    let (channel, message) = text.split_once('-')?;
+    let reading = |digits: &str, names| {
+        let id = id(digits).filter(|_| digits.len() >= SNOWFLAKE_DIGITS_MIN)?;
+        Some(id.map(|id| Reading {
+            id,
+            form: Form::Decimal,
+            names: Some(names),
+            layout: Some(DISCORD),
+        }))
+    };
+    Some(
+        [reading(channel, Names::Channel)?, reading(message, Names::Message)?]
+            .into_iter()
+            .collect(),
+    )
 }
 
 /// The ids of a link, in its order; `None` where the text is no link.

@@ -119,8 +119,10 @@ pub enum ReadError {
          last digits off; copy the id as text from its source"
     )]
     NotWhole,
-    /// Digits with white space, commas or the like between them.
-    #[error("there is something between the digits: give the digits of one id, and nothing else")]
+    /// Digits with white space, commas or the like between them, or with other text around them.
+    #[error(
+        "there is something between or beside the digits: give the digits of one id, and nothing else"
+    )]
     Separated,
     /// Eleven characters of base64url whose last one goes beyond 64 bits.
     #[error(
@@ -179,7 +181,8 @@ pub fn read(text: &str) -> Result<Pasted, ReadError> {
     if text.is_empty() {
         return Err(ReadError::Empty);
     }
-    if let Some(ids) = link::mention(text).or_else(|| link::ids(text)) {
+    if let Some(ids) = link::mention(text).or_else(|| link::pair(text)).or_else(|| link::ids(text))
+    {
         return Ok(Pasted::Ids { ids: ids?, hints: Vec::new() });
     }
     if let Some(uuid) = number::uuid(text) {

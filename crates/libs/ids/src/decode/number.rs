@@ -5,6 +5,9 @@ use super::{Form, Hint, ReadError};
 /// How many characters base64url needs for eight bytes, without padding.
 const BASE64_CHARACTERS: usize = 11;
 
+/// A run of so many decimal digits is an id, and not a part of a word.
+pub(super) const SNOWFLAKE_DIGITS_MIN: usize = 15;
+
 /// The greatest whole number up to which JavaScript's numbers have them all.
 const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
 
@@ -106,9 +109,10 @@ fn ungrouped(text: &str) -> Option<String> {
     Some(groups.concat()).filter(|digits| is_grouped && is_decimal(digits))
 }
 
-/// Whether a text is digits with something between them, as a list holds several.
+/// Whether a text is digits with something between them, as a list holds several, or has more than an id.
 fn is_separated(text: &str) -> bool {
     text.split(is_separator).all(|group| group.is_empty() || is_decimal(group))
+        || text.split(|c: char| !c.is_ascii_digit()).any(|run| run.len() >= SNOWFLAKE_DIGITS_MIN)
 }
 
 /// The number of eleven characters of base64url, with or without padding. Eleven characters want no

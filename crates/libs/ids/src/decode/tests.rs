@@ -135,6 +135,27 @@ fn a_uuid_is_told_from_an_id() {
 }
 
 #[test]
+fn discords_pair_of_channel_and_message_is_two_ids() {
+    let Ok(Pasted::Ids { ids, .. }) = read("41771983423143937-175928847299117063") else {
+        panic!()
+    };
+    let found = Vec::from_iter(ids.iter().map(|it| (it.id, it.names.unwrap(), it.layout.unwrap())));
+    assert_eq!(
+        found,
+        [(41_771_983_423_143_937, Names::Channel, DISCORD), (EXAMPLE, Names::Message, DISCORD)]
+    );
+}
+
+#[test]
+fn an_id_within_other_text_is_not_taken_for_base64url() {
+    for text in
+        ["41771983423143937/175928847299117063", "msg-175928847299117063", "id: 175928847299117063"]
+    {
+        assert_eq!(why(text), ReadError::Separated, "{text}");
+    }
+}
+
+#[test]
 fn what_is_no_id_says_why() {
     assert_eq!(why(" \n\"\" "), ReadError::Empty);
     assert_eq!(why(&"7".repeat(TEXT_MAX + 1)), ReadError::TooLong { bytes: TEXT_MAX + 1 });

@@ -1,6 +1,7 @@
 //! Which layout is meant: one with a name, or one's own.
 
 use std::ops::Range;
+use std::time::UNIX_EPOCH;
 
 use clap::Args;
 use command_kit::output::bad_input;
@@ -29,7 +30,7 @@ pub struct LayoutArgs {
     own: Option<(u8, u8, u8)>,
 
     /// With --own: the moment from which the time is counted, in milliseconds since 1970.
-    #[arg(long, value_name = "MS", default_value_t = 0, requires = "own")]
+    #[arg(long, value_name = "MS", default_value_t = 0, requires = "own", value_parser = epoch)]
     epoch: u64,
 
     /// With --own: the unit in which the time is counted, in milliseconds.
@@ -77,6 +78,22 @@ fn epoch_warning(epoch: u64, tick: u64) -> Option<String> {
 fn named(key: &str) -> Result<Layout, String> {
     let keys = || KNOWN.iter().map(|layout| layout.key).collect::<Vec<_>>().join(", ");
     layout::named(key).ok_or_else(|| format!("there is no such layout: name one of {}", keys()))
+}
+
+fn epoch(text: &str) -> Result<u64, String> {
+    text.parse().map_err(|_| {
+        let instant = [text.to_owned(), format!("{text}T00:00:00")].into_iter().find_map(|text| {
+            humantime::parse_rfc3339_weak(&text).ok()?.duration_since(UNIX_EPOCH).ok()
+        });
+        match instant {
+            Some(since) => {
+                format!("write milliseconds since 1970: in UTC that is {}", since.as_millis())
+            }
+            None => {
+                "write milliseconds since 1970, such as 1704067200000 for the start of 2024".into()
+            }
+        }
+    })
 }
 
 fn bits(text: &str) -> Result<(u8, u8, u8), String> {

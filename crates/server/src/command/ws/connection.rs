@@ -6,7 +6,7 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context as Task, Poll, ready};
 
-use anyhow::{Context, anyhow, ensure};
+use anyhow::{Context, bail, ensure};
 use command_kit::output::{bad_input, print_to_reader};
 use http_cache::policy::Fields;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, ReadBuf};
@@ -25,7 +25,8 @@ use tokio_tungstenite::tungstenite::protocol::Role;
 use ws_protocol::handshake::{accept, basic};
 
 use super::address::Address;
-use super::frames::{Side, visible};
+use super::frames::Side;
+use super::refusal;
 use companion::internal::{Map, is_websocket};
 
 /// How long the head of the server's answer may be.
@@ -75,7 +76,8 @@ pub async fn connect(
     let (answer, rest) =
         shake_hands(&mut tap, request).await.context("the WebSocket handshake failed")?;
     if answer.status() != StatusCode::SWITCHING_PROTOCOLS {
-        return Err(refused(&answer, &rest));
+        let hint = if shows_handshake { "" } else { "\n--handshake prints the whole answer." };
+        bail!("{}{hint}", refusal::explain(&answer, rest, &mut tap).await);
     }
     Ok(WebSocketStream::from_partially_read(tap, rest, Role::Client, None).await)
 }
@@ -94,7 +96,12 @@ async fn shake_hands(
     let (length, answer) = loop {
         ensure!(bytes.len() < HEAD_BYTES_MAX, "the headers of the answer exceed 64 KiB");
         ensure!(wire.read_buf(&mut bytes).await? > 0, "the server closed the connection");
-        if let Some(parsed) = Response::try_parse(&bytes)? {
+        // The parser takes only HTTP/1.1, and an older server may still say why it refuses.
+        if bytes.starts_with(b"HTTP/1.0 ") && bytes.get(9).is_some_and(|digit| *digit != b'1') {
+            bytes[7] = b'1';
+        }
+        let not_http = "the answer is not HTTP/1.1; if the server uses TLS, write wss://";
+        if let Some(parsed) = Response::try_parse(&bytes).context(not_http)? {
             break parsed;
         }
     };
@@ -118,22 +125,6 @@ async fn encrypt(stream: TcpStream, host: String) -> anyhow::Result<impl Wire> {
         .connect(name, stream)
         .await
         .with_context(|| format!("cannot open a secure connection (TLS) to {host}"))
-}
-
-/// What the server said instead of agreeing, where it said it to people and not as a page.
-fn refused(answer: &Response, body: &[u8]) -> anyhow::Error {
-    let status = answer.status();
-    let kind = answer.headers().get(header::CONTENT_TYPE);
-    let is_plain = kind.is_some_and(|kind| kind.as_bytes().starts_with(b"text/plain"));
-    match String::from_utf8_lossy(body).lines().next().filter(|_| is_plain) {
-        Some(first) => {
-            anyhow!(
-                "the server did not open a WebSocket, but answered {status}: {}",
-                visible(first)
-            )
-        }
-        None => anyhow!("the server did not open a WebSocket, but answered {status}"),
-    }
 }
 
 /// Shows the bytes that are read and written. The library answers pings and closes by itself, so its

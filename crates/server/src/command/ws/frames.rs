@@ -9,8 +9,6 @@ use tokio_tungstenite::tungstenite::protocol::frame::coding::{Control, Data, OpC
 
 /// What ends the head of a request and of an answer.
 const HEAD_END: &[u8] = b"\r\n\r\n";
-/// So much of a frame is shown.
-const SHOWN: usize = 1_000;
 
 /// One direction.
 pub struct Side {
@@ -19,6 +17,15 @@ pub struct Side {
     stage: Stage,
     /// What came and is no whole head or header yet.
     bytes: Vec<u8>,
+    message: Message,
+}
+
+/// The message that the next frame may continue.
+#[derive(Default)]
+struct Message {
+    is_binary: bool,
+    /// The first bytes of a character that ends in the next frame.
+    unfinished: Vec<u8>,
 }
 
 enum Stage {
@@ -26,8 +33,8 @@ enum Stage {
     Head { is_shown: bool },
     /// Between two frames.
     Between,
-    /// Within one, of which the beginning is kept and so much has come.
-    Within { header: FrameHeader, length: u64, came: u64, payload: Vec<u8> },
+    /// Within one. The library ends the connection at a frame above its limit, and that bounds the payload.
+    Within { header: FrameHeader, length: u64, payload: Vec<u8> },
     /// The server did not agree, and says why in the words of HTTP, which are shown or not.
     Refused { is_shown: bool },
     /// What came cannot be taken apart.
@@ -38,7 +45,7 @@ impl Side {
     /// The beginning of a direction that an arrow stands for.
     pub fn new(arrow: char, start: Instant, shows_handshake: bool) -> Self {
         let stage = Stage::Head { is_shown: shows_handshake };
-        Self { arrow, start, stage, bytes: Vec::new() }
+        Self { arrow, start, stage, bytes: Vec::new(), message: Message::default() }
     }
 
     /// Takes in what has come, and returns the lines that it completes.
@@ -85,7 +92,7 @@ impl Side {
                     Ok(Some((header, length))) => {
                         let end = cursor.position() as usize;
                         self.bytes.drain(..end);
-                        Stage::Within { header, length, came: 0, payload: Vec::new() }
+                        Stage::Within { header, length, payload: Vec::new() }
                     }
                     Err(error) => {
                         let _ = writeln!(shown, "{} not a frame: {error}", self.beginning());
@@ -94,21 +101,18 @@ impl Side {
                 };
                 true
             }
-            Stage::Within { header, length, came, payload } => {
-                let rest = usize::try_from(*length - *came).unwrap_or(usize::MAX);
+            Stage::Within { header, length, payload } => {
+                let rest = usize::try_from(*length).unwrap_or(usize::MAX) - payload.len();
                 let now = rest.min(self.bytes.len());
-                let kept = now.min(SHOWN - payload.len());
-                payload.extend(&self.bytes[..kept]);
-                self.bytes.drain(..now);
-                *came += now as u64;
-                if came < length {
+                payload.extend(self.bytes.drain(..now));
+                if now < rest {
                     return false;
                 }
                 if let Some(mask) = header.mask {
                     let mask = mask.into_iter().cycle();
                     payload.iter_mut().zip(mask).for_each(|(byte, mask)| *byte ^= mask);
                 }
-                let line = line(header, *length, payload);
+                let line = line(header, payload, &mut self.message);
                 let _ = writeln!(shown, "{} {line}", self.beginning());
                 self.stage = Stage::Between;
                 true
@@ -125,7 +129,7 @@ impl Side {
     }
 }
 
-fn line(header: &FrameHeader, length: u64, payload: &[u8]) -> String {
+fn line(header: &FrameHeader, payload: &[u8], message: &mut Message) -> String {
     let kind = match header.opcode {
         OpCode::Data(Data::Text) => "text",
         OpCode::Data(Data::Binary) => "binary",
@@ -141,18 +145,33 @@ fn line(header: &FrameHeader, length: u64, payload: &[u8]) -> String {
             let code = u16::from_be_bytes([*high, *low]);
             format!("{code} {}", visible(&String::from_utf8_lossy(reason)))
         }
-        (OpCode::Data(Data::Binary), _) => hex(payload),
-        _ => match std::str::from_utf8(payload) {
+        (OpCode::Data(Data::Continue), _) => message.part(payload),
+        (OpCode::Data(data), _) => {
+            *message = Message { is_binary: data == Data::Binary, unfinished: Vec::new() };
+            message.part(payload)
+        }
+        _ => std::str::from_utf8(payload).map_or_else(|_| hex(payload), visible),
+    };
+    format!("{kind:<8} {:>7} B  {said}", payload.len()).trim_end().to_owned()
+}
+
+impl Message {
+    /// The content of its next frame.
+    fn part(&mut self, payload: &[u8]) -> String {
+        if self.is_binary {
+            return hex(payload);
+        }
+        let mut bytes = std::mem::take(&mut self.unfinished);
+        bytes.extend(payload);
+        match std::str::from_utf8(&bytes) {
             Ok(text) => visible(text),
-            // A character may go on in the next frame, or where this one is cut short.
             Err(error) if error.error_len().is_none() => {
-                visible(&String::from_utf8_lossy(&payload[..error.valid_up_to()]))
+                self.unfinished = bytes.split_off(error.valid_up_to());
+                visible(&String::from_utf8_lossy(&bytes))
             }
             Err(_) => hex(payload),
-        },
-    };
-    let rest = if length > payload.len() as u64 { "…" } else { "" };
-    format!("{kind:<8} {length:>7} B  {said}{rest}").trim_end().to_owned()
+        }
+    }
 }
 
 /// A text on one line. What a server sends must not control the terminal.
@@ -171,8 +190,11 @@ pub fn visible(text: &str) -> String {
 }
 
 fn hex(bytes: &[u8]) -> String {
-    let bytes: Vec<_> = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
-    bytes.join(" ")
+    let mut text = String::with_capacity(3 * bytes.len());
+    for byte in bytes {
+        let _ = write!(text, "{byte:02x} ");
+    }
+    text
 }
 
 #[cfg(test)]
@@ -224,12 +246,20 @@ mod tests {
     }
 
     #[test]
-    fn a_long_frame_is_shown_in_part() {
-        let mut bytes = b"\r\n\r\n\x82\x7e\x07\xd0".to_vec();
-        bytes.extend([0; 2_000]);
-        let lines = taken(&[&bytes], false);
-        assert!(lines[0].contains("2000 B") && lines[0].ends_with("00…"), "{}", lines[0].len());
+    fn a_long_frame_is_shown_whole() {
+        let text = "é".repeat(1_000);
+        let lines = taken(&[b"\r\n\r\n\x81\x7e\x07\xd0", text.as_bytes()], false);
+        assert!(lines[0].ends_with(&format!("2000 B  {text}")), "{lines:?}");
     }
+
+    #[test]
+    fn a_later_frame_continues_its_message_in_the_middle_of_a_character_or_as_binary() {
+        let frames = b"\r\n\r\n\x01\x02a\xc3\x89\x00\x80\x02\xa9b\x02\x01a\x80\x01b";
+        let lines = taken(&[frames], false);
+        let contents = Vec::from_iter(lines.iter().map(|line| line.rsplit(' ').next().unwrap()));
+        assert_eq!(contents, ["a", "B", "éb", "61", "62"]);
+    }
+
     /// Chunks are what the network makes of them, and tell nothing.
     #[test]
     fn whatever_a_server_sends_is_shown_alike_in_any_chunks() {

@@ -3,6 +3,7 @@
 mod address;
 mod connection;
 mod frames;
+mod refusal;
 
 use std::io::{self, BufRead};
 use std::pin::pin;
@@ -50,7 +51,7 @@ pub struct Ws {
 
     /// Value of the Origin header, such as `https://example.org`. A browser says there which page
     /// opens the WebSocket.
-    #[arg(long, value_name = "ORIGIN")]
+    #[arg(long, value_name = "ORIGIN", value_parser = origin)]
     origin: Option<HeaderValue>,
 
     /// Another header for the request, such as 'Cookie: a=b'. Can be repeated.
@@ -58,8 +59,8 @@ pub struct Ws {
     header: Vec<(HeaderName, HeaderValue)>,
 
     /// Send a ping at this interval, such as 1s. The time until its pong is the round-trip time.
-    #[arg(long, value_name = "TIME")]
-    ping: Option<humantime::Duration>,
+    #[arg(long, value_name = "TIME", value_parser = time)]
+    ping: Option<Duration>,
 
     /// Status code with which to close the connection.
     #[arg(
@@ -71,8 +72,8 @@ pub struct Ws {
     close: u16,
 
     /// How long to keep receiving after the end of the input.
-    #[arg(long, value_name = "TIME", default_value = "1s")]
-    stay: humantime::Duration,
+    #[arg(long, value_name = "TIME", default_value = "1s", value_parser = time)]
+    stay: Duration,
 }
 
 impl Ws {
@@ -104,8 +105,7 @@ impl Ws {
     /// Sends what is typed, until some time after its end, or until the output has no reader.
     async fn talk(&self, socket: &mut Socket) -> Result<(), Error> {
         let mut lines = lines();
-        let mut beat =
-            interval(self.ping.map_or(FAREWELL, |every| Duration::from(every).max(PING_MIN)));
+        let mut beat = interval(self.ping.map_or(FAREWELL, |every| every.max(PING_MIN)));
         let mut end = None;
         while socket.get_ref().has_reader {
             let over = async {
@@ -122,7 +122,7 @@ impl Ws {
                 },
                 line = lines.recv(), if end.is_none() => match line {
                     Some(line) => socket.send(line).await?,
-                    None => end = Some(Instant::now() + *self.stay),
+                    None => end = Some(Instant::now() + self.stay),
                 },
                 _ = beat.tick(), if self.ping.is_some() => {
                     socket.send(Message::Ping("faultline".into())).await?;
@@ -167,6 +167,14 @@ fn lines() -> mpsc::Receiver<Message> {
         }
     });
     lines
+}
+
+fn time(text: &str) -> Result<Duration, &'static str> {
+    humantime::parse_duration(text).map_err(|_| "write a number and a unit, such as 500ms or 10s")
+}
+
+fn origin(text: &str) -> Result<HeaderValue, &'static str> {
+    text.parse().map_err(|_| "write the address of a page, such as https://example.org")
 }
 
 fn header_line(line: &str) -> Result<(HeaderName, HeaderValue), String> {

@@ -21,6 +21,7 @@ use crate::hash_ring::spread::Spread;
 use crate::hash_ring::strategy::Kind;
 use crate::hash_ring::words;
 use lab_kit::web::download;
+use placements::compatibility;
 
 /// With more shards than this, a histogram counts them by their number of keys.
 const FEW: u32 = 16;
@@ -200,8 +201,10 @@ pub fn Tables(props: &TablesProps) -> Html {
     let save = tag!(button, type: "button")
         .on_click(move |_| save_places(&shown.shown))
         .text("Download key → shard (CSV)");
+    let notes = compatibility::notes(scenery.shown.model.places().kind(), scenery.shown.members());
     let published = tag!(div, class: "published")
         .child(tag!(div, class: "group").maybe(compare).child(save))
+        .maybe((!notes.is_empty()).then(|| tag!(p, class: "empty").text(notes.join(" "))))
         .maybe(are_compared.then(|| spread_table(scenery)));
     [numbers(scenery), published].into_iter().collect()
 }
