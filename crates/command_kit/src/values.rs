@@ -11,17 +11,33 @@ pub fn with_form(error: clap::Error) -> clap::Error {
     let reworded = || {
         let [option, value] = [ContextKind::InvalidArg, ContextKind::InvalidValue]
             .map(|kind| error.get(kind).map(ToString::to_string));
-        let (option, value) = (option?, value?);
-        let form = form(&option, &value, error.source()?)?;
-        let more = "For more information, try '--help'.";
-        let text = format!("invalid value '{value}' for '{option}': {form}\n\n{more}\n");
-        Some(clap::Error::raw(ErrorKind::ValueValidation, text))
+        let option = option?;
+        let text = if error.kind() == ErrorKind::UnknownArgument && is_negative(&option) {
+            "a number with a minus sign is read as an option: write 0 or more".to_owned()
+        } else {
+            let value = value?;
+            format!(
+                "invalid value '{value}' for '{option}': {}",
+                form(&option, &value, error.source()?)?
+            )
+        };
+        Some(clap::Error::raw(
+            error.kind(),
+            format!("{text}\n\nFor more information, try '--help'.\n"),
+        ))
     };
     reworded().unwrap_or(error)
 }
 
+fn is_negative(word: &str) -> bool {
+    word.strip_prefix('-').is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
+}
+
 /// What to write for an option such as `--tick <MS>`.
 fn form(option: &str, value: &str, cause: &(dyn Error + 'static)) -> Option<String> {
+    if value.starts_with(' ') && (option.contains(',') || cause.is::<ParseIntError>()) {
+        return Some("write it without spaces".to_owned());
+    }
     if cause.is::<AddrParseError>() {
         let port = value.rsplit(':').next().and_then(|it| it.trim_matches('/').parse::<u16>().ok());
         let port = port.unwrap_or(3000);

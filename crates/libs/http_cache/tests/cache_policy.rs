@@ -73,7 +73,8 @@ fn other(request: &Lines, status: u16, response: &Lines, later_s: u64) -> bool {
         asked = asked.header(*name, value);
     }
     let mut answered = http::Response::builder().status(status);
-    for (name, value) in response {
+    // The other guesses a TTL from an error page's date, and we do not.
+    for (name, value) in response.iter().filter(|it| status < 400 || it.0 != "last-modified") {
         answered = answered.header(*name, value);
     }
     let now = SystemTime::UNIX_EPOCH + Duration::from_secs(NOW_S);

@@ -204,16 +204,9 @@ impl Hash {
         let nodes = self.nodes.iter().flat_map(|node| node.trim().split('\n'));
         let shards = (1..).zip(nodes).map(|(id, node)| shard(id, node));
         let mut shards = shards.collect::<Result<Vec<_>, _>>()?;
-        let is_list = |shard: &&Shard| shard.name.contains(|c: char| c == ';' || c.is_whitespace());
-        let doubt = shards.iter().find(is_list).map(|shard| {
-            format!(
-                "{} is read as one name. Only commas separate shards.",
-                tables::quoted(&shard.name)
-            )
-        });
-        for said in
-            doubt.into_iter().chain(shard_file::scale_weights(&mut shards).map(str::to_owned))
-        {
+        let doubt = shards.iter().find_map(|shard| doubt_about(&shard.name));
+        let scaling = shard_file::scale_weights(&mut shards).map(str::to_owned);
+        for said in doubt.into_iter().chain(scaling) {
             read_as.push(Reading { said: format!("--nodes: {said}"), tally: None });
         }
         Members::new(shards).map_err(bad_input)
@@ -296,6 +289,21 @@ fn shard(id: u32, node: &str) -> anyhow::Result<Shard> {
         return Err(bad_input("a shard has no name: write one between the commas"));
     }
     Ok(Shard { weight, ..Shard::new(id, name) })
+}
+
+/// A warning about a name that looks like a part of another notation. Each of its characters is hashed.
+fn doubt_about(name: &str) -> Option<String> {
+    let numbers = name.rsplit(':').take_while(|part| part.parse::<u32>().is_ok()).count();
+    let advice = if name.contains(|c: char| c == ';' || c.is_whitespace()) {
+        "Only commas separate shards."
+    } else if name.contains(['"', '\'', '“', '”']) || name.contains('[') != name.contains(']') {
+        "Leave out quotation marks and brackets."
+    } else if numbers == 2 && name.matches(':').count() == 2 {
+        "A weight is written as HOST:PORT=WEIGHT."
+    } else {
+        return None;
+    };
+    Some(format!("{} is read as one name. {advice}", tables::quoted(name)))
 }
 
 /// What `parse` makes of a file. It also returns what it took for what, and the tally of the rows. Both are

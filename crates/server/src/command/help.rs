@@ -161,12 +161,13 @@ mod tests {
         let (mut tried, mut wrong) = (0, Vec::new());
         while let Some(command) = commands.pop() {
             commands.extend(command.get_subcommands());
+            let mut parser = command.clone();
             for option in command.get_arguments().filter_map(|it| it.get_long()) {
                 for value in
                     ["", "0", "-1", "a\u{1}=b", "10k", "1.5", "99999999999", &"9".repeat(30)]
                 {
                     let line = ["faultline", &format!("--{option}={value}")].map(str::to_owned);
-                    let Err(error) = command.clone().try_get_matches_from(line) else { continue };
+                    let Err(error) = parser.try_get_matches_from_mut(line) else { continue };
                     if error.kind() == clap::error::ErrorKind::ValueValidation {
                         let said = command_kit::values::with_form(error).to_string();
                         wrong.extend(raw.iter().any(|it| said.contains(it)).then_some(said));

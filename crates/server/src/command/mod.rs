@@ -5,6 +5,7 @@ mod balancing;
 mod cache;
 mod check;
 mod completions;
+mod duration;
 mod exercise;
 mod folder;
 mod hash;

@@ -50,7 +50,12 @@ fn spaces_and_line_ends_are_no_part_of_a_name() {
     for nodes in ["a, b, c = 2", " a ,b,\u{a0}c=2 ", "a\r\nb\r\nc=2\r\n", "a,\n  b,\n  c=2"] {
         assert_eq!(placed(nodes).out, placed("a,b,c=2").out, "{nodes:?}");
     }
-    assert!(placed("a b c").err.contains("\"a b c\" is read as one name"));
+    for (nodes, advice) in
+        [("a b c", "Only commas"), ("['a', 'b']", "quotation marks"), ("a:11211:2", "=WEIGHT")]
+    {
+        assert!(placed(nodes).err.contains(advice), "{nodes}");
+    }
+    assert!(!placed("[::1]:11211,a:1").err.contains("one name"));
 }
 
 #[test]

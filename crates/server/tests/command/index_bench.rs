@@ -113,13 +113,13 @@ fn what_cannot_be_measured_is_refused() {
     fs::write(folder.path().join("mine"), "do not touch").unwrap();
     let full = folder.path().to_str().unwrap();
     let cases: &[(&[&str], &str)] = &[
-        (&["--rows", "0"], "1..=100000000"),
-        (&["--rows", "100000001"], "1..=100000000"),
+        (&["--rows", "0"], "from 1 to 100000000"),
+        (&["--rows", "100000001"], "from 1 to 100000000"),
         (&["--keys", "uuid-v5"], "name one of snowflake, uuid-v4"),
         (&["--stores", "sqlite,paper"], "name one of sqlite, redb"),
-        (&["--cache", "0"], "1..=65536"),
-        (&["--row-bytes", "901"], "1..=900"),
-        (&["--batch", "0"], "1..=1000000"),
+        (&["--cache", "0"], "from 1 to 65536"),
+        (&["--row-bytes", "901"], "from 1 to 900"),
+        (&["--batch", "0"], "from 1 to 1000000"),
         (&["--dir", full], "holds files already: name an empty folder"),
         (&["--csv", full], "must be a file in a folder that exists"),
         (&["--csv", "no/such/folder/out.csv"], "must be a file in a folder that exists"),

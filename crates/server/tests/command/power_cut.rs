@@ -99,8 +99,8 @@ fn an_interrupted_power_cut_leaves_no_file() {
 
 #[test]
 fn what_cannot_be_tried_is_refused() {
-    refused(&["power-cut", "--transfers", "0"], b"", "1..=12");
-    refused(&["power-cut", "--transfers", "13"], b"", "1..=12");
+    refused(&["power-cut", "--transfers", "0"], b"", "from 1 to 12");
+    refused(&["power-cut", "--transfers", "13"], b"", "from 1 to 12");
     refused(&["power-cut", "--journal", "paper"], b"", "delete, truncate, persist, wal");
     refused(&["power-cut", "--synchronous", "2"], b"", "extra, full, normal, off");
 }

@@ -67,7 +67,7 @@ fn what_cannot_be_measured_is_refused() {
         (&["--threads", "1..65"], "within 1..64"),
         (&["--job", "dishes"], "name one of picture, primes, waits"),
         (&["--size", "huge"], "name one of small, medium, large"),
-        (&["--repeat", "0"], "1..=99"),
+        (&["--repeat", "0"], "from 1 to 99"),
         (&["--worker", "--json"], "--worker"),
     ];
     for (args, why) in cases {

@@ -194,8 +194,8 @@ fn a_role_ends_with_its_input_and_reads_no_damaged_log() {
 fn what_cannot_be_run_is_refused() {
     let file = tempfile::NamedTempFile::new().unwrap();
     let cases: &[(&[&str], &str)] = &[
-        (&["--orders", "0"], "1..=5000"),
-        (&["--kills=-1"], "0..=5000"),
+        (&["--orders", "0"], "from 1 to 5000"),
+        (&["--kills=-1"], "from 0 to 5000"),
         (&["--services", "1"], "--services"),
         (&["--services", "six"], "--services"),
         (&["--presume", "all"], "--presume"),

@@ -152,8 +152,8 @@ fn nothing_outlives_the_command() {
 fn what_cannot_run_is_refused() {
     refused(&["up"], b"", "LINK");
     refused(&["up", "--preset=none"], b"", "no preset “none”");
-    refused(&["up", "--preset=small", "--seconds=301"], b"", "2..=300");
-    refused(&["up", "--preset=small", "--rate=401"], b"", "10..=400");
+    refused(&["up", "--preset=small", "--seconds=301"], b"", "from 2 to 300");
+    refused(&["up", "--preset=small", "--rate=401"], b"", "from 10 to 400");
     for (link, why) in [
         ("#/lab/cdn", "is of the lab “cdn”"),
         ("servers=many", "servers cannot be “many”"),

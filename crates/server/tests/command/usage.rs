@@ -52,6 +52,7 @@ fn a_refused_value_gets_the_right_form() {
         ("serve --edge-store-bytes 256MB", "such as 1048576"),
         ("serve --edge-store-bytes 256", "at least 1048576"),
         ("serve --rooms-max 0", "from 1 to 1000000"),
+        ("id --worker -1", "write 0 or more"),
         ("id --count 10k", "digits alone"),
         ("id --own 41,10,12 --epoch 2024-01-01", "1704067200000"),
         ("ws ws://127.0.0.1:1 --ping often", "such as 500ms"),

@@ -234,8 +234,8 @@ fn a_bad_flag_is_said_with_what_would_be_right() {
     for (arguments, right) in [
         (["--listen", "localhost"], "127.0.0.1:3000"),
         (["--header-timeout", "10"], "10s"),
-        (["--connections-max", "0"], "1..="),
-        (["--head-bytes-max", "100"], "8192..="),
+        (["--connections-max", "0"], "from 1 to"),
+        (["--head-bytes-max", "100"], "from 8192 to"),
         (["--log-format", "xml"], "json"),
     ] {
         let message = failed(faultline(&[&["serve"], &arguments[..]].concat()), 64);

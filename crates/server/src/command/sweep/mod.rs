@@ -100,11 +100,11 @@ pub struct Sweep {
     steps: Option<u64>,
 
     /// End each run when this much simulated time was measured, such as 10s or 500ms.
-    #[arg(long, value_name = "TIME")]
+    #[arg(long, value_name = "TIME", value_parser = super::duration::duration)]
     time: Option<humantime::Duration>,
 
     /// Leave this much simulated time at the start of each run out of the metrics.
-    #[arg(long, value_name = "TIME")]
+    #[arg(long, value_name = "TIME", value_parser = super::duration::duration)]
     warm_up: Option<humantime::Duration>,
 
     /// Do not check the properties. This is faster where an invariant looks at the whole state.

@@ -20,6 +20,7 @@ use tokio_tungstenite::tungstenite::http::{HeaderName, HeaderValue, header};
 use tokio_tungstenite::tungstenite::protocol::CloseFrame;
 use tokio_tungstenite::tungstenite::{Error, Message};
 
+use super::duration::duration;
 use super::signals;
 use connection::{Socket, connect};
 
@@ -59,8 +60,8 @@ pub struct Ws {
     header: Vec<(HeaderName, HeaderValue)>,
 
     /// Send a ping at this interval, such as 1s. The time until its pong is the round-trip time.
-    #[arg(long, value_name = "TIME", value_parser = time)]
-    ping: Option<Duration>,
+    #[arg(long, value_name = "TIME", value_parser = duration)]
+    ping: Option<humantime::Duration>,
 
     /// Status code with which to close the connection.
     #[arg(
@@ -72,8 +73,8 @@ pub struct Ws {
     close: u16,
 
     /// How long to keep receiving after the end of the input.
-    #[arg(long, value_name = "TIME", default_value = "1s", value_parser = time)]
-    stay: Duration,
+    #[arg(long, value_name = "TIME", default_value = "1s", value_parser = duration)]
+    stay: humantime::Duration,
 }
 
 impl Ws {
@@ -105,7 +106,8 @@ impl Ws {
     /// Sends what is typed, until some time after its end, or until the output has no reader.
     async fn talk(&self, socket: &mut Socket) -> Result<(), Error> {
         let mut lines = lines();
-        let mut beat = interval(self.ping.map_or(FAREWELL, |every| every.max(PING_MIN)));
+        let mut beat =
+            interval(self.ping.map_or(FAREWELL, |every| Duration::from(every).max(PING_MIN)));
         let mut end = None;
         while socket.get_ref().has_reader {
             let over = async {
@@ -122,7 +124,7 @@ impl Ws {
                 },
                 line = lines.recv(), if end.is_none() => match line {
                     Some(line) => socket.send(line).await?,
-                    None => end = Some(Instant::now() + self.stay),
+                    None => end = Some(Instant::now() + *self.stay),
                 },
                 _ = beat.tick(), if self.ping.is_some() => {
                     socket.send(Message::Ping("faultline".into())).await?;
@@ -167,10 +169,6 @@ fn lines() -> mpsc::Receiver<Message> {
         }
     });
     lines
-}
-
-fn time(text: &str) -> Result<Duration, &'static str> {
-    humantime::parse_duration(text).map_err(|_| "write a number and a unit, such as 500ms or 10s")
 }
 
 fn origin(text: &str) -> Result<HeaderValue, &'static str> {

@@ -110,8 +110,8 @@ fn a_link_plays_its_own_program() {
 #[test]
 fn what_cannot_be_played_is_refused_without_the_password() {
     for (words, why) in [
-        ("--orders 9", "10..=100000"),
-        ("--wait-after 0", "10..=10000"),
+        ("--orders 9", "from 10 to 100000"),
+        ("--wait-after 0", "from 10 to 10000"),
         ("--programs paper", "dirty-read"),
         ("--no-sqlite", "add --postgres or --mysql"),
         ("#/lab/cdn", "no link of this lab"),

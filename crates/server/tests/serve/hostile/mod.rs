@@ -178,7 +178,11 @@ async fn slow_readers_are_cut_off_and_resume_without_a_gap() {
         let before = person.heard.len();
         assert!(before < MESSAGES as usize, "nobody cut it off");
         // Hearing panics at a gap.
-        person.connect(ground.address()).await.unwrap();
+        let mut client = person.connect(ground.address()).await.unwrap();
+        // What does not fit into the welcome follows it.
+        while (person.heard.len() as u64) < MESSAGES {
+            person.take(client.tell().await.unwrap());
+        }
         assert_eq!(person.heard.len() as u64, MESSAGES);
     }
     let metrics = String::from_utf8(get(ground.address(), "/metrics").await.body).unwrap();

@@ -44,7 +44,7 @@ impl FromStr for Address {
     fn from_str(text: &str) -> Result<Self, String> {
         let right =
             "write it as redis://127.0.0.1:6379 or redis://user:password@host:port/database";
-        Client::open(text).map(Self).map_err(|error| format!("{error}; {right}"))
+        Client::open(text).map(Self).map_err(|_| right.to_owned())
     }
 }
 
