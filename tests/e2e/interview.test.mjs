@@ -130,6 +130,7 @@ test("an interview survives a reload, and ends on a report that a link carries",
 
   page.once("dialog", (dialog) => dialog.dismiss());
   await press(page, "Start over");
+  await see(page, "may delete this interview");
   await press(page, "Copy link");
   const link = await page.getByLabel("Link to this report").inputValue();
   const sections = await results(page);

@@ -7,9 +7,11 @@ import { inflateRawSync } from "node:zlib";
 import { design, runs } from "./support/board.mjs";
 import { loadAnew } from "./support/chromium.mjs";
 import { newTab } from "./support/tabs.mjs";
+import { until } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
-const sample = (path) => JSON.parse(readFileSync(new URL(`../../crates/server/tests/released/${path}`, import.meta.url), "utf8"));
+const read = (path) => readFileSync(new URL(`../../crates/server/tests/released/${path}`, import.meta.url), "utf8");
+const sample = (path) => JSON.parse(read(path));
 const DRAFTS = sample("cbc77f03/drafts.json");
 const STORAGE = sample("4ecd1adb/local-storage.json");
 const ADDRESSES = sample("4ecd1adb/addresses.json");
@@ -101,5 +103,69 @@ test("links of an interview, an incident and a finding show their figures", asyn
   await see(page, "Hotel booking");
   await press(page, "Run and judge");
   await page.locator(".board-side", { hasText: /860/ }).waitFor();
+  assert.deepEqual(complaints, []);
+});
+
+test("the board's designs, a script and interviews of format 2 open whole", async () => {
+  const storage = sample("a8caf2b8/local-storage.json");
+  const records = (prefix) => Object.keys(storage).filter((key) => key.startsWith(prefix)).map((key) => storage[key].split("\n"));
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
+  await page.goto(`${site}#/teach`);
+  await page.evaluate((all) => Object.assign(localStorage, all), storage);
+
+  await loadAnew(page, site, "#/interview");
+  await page.getByRole("link", { name: /^Payment service/ }).click();
+  await see(page, /1 of 20.*1 of 13/s);
+  await page.goto(`${site}#/interview/mock/rate-limiter`);
+  await page.waitForFunction(() => [...document.querySelectorAll(".mock input")].some(({ value }) => value === "64 M"));
+
+  await loadAnew(page, site, "#/board");
+  const designs = records("faultline.whiteboard.2.");
+  assert.equal(designs.length, 5);
+  for (const [, , name, ...lines] of designs) {
+    await page.locator("h1 button").click();
+    await press(page, "My designs");
+    await page.locator(".library li", { has: page.getByText(name, { exact: true }) }).locator(".library-open").click();
+    await until(() => design(page) === lines.join("\n"));
+    await page.keyboard.press("Escape");
+  }
+
+  const [[, , , ...script]] = records("faultline.own-protocol.2.");
+  await loadAnew(page, site, "#/lab/own-protocol?task=unique-ids");
+  await page.waitForFunction((text) => document.querySelector(".script-field textarea")?.value === text, script.join("\n"));
+  assert.deepEqual(complaints, []);
+});
+
+// What each address of board.tsv must show.
+const BOARD = {
+  live: [/load 1\.25×/, /api: 2 instances/, /retries off/, /slow api/, /stall db/, /recover db/, /10× slow/, /107 ms/, /1:05/],
+  "live:kill": [/kill db/, /error rate 100/, /1:15/],
+  review: [/A small shop/, /no spare/],
+  "review:finding": [/As designed/],
+  "review:member": [/As designed/],
+  "review:fix": [/With the fix/],
+  "review:accepted": [/No open weakness/, /Accepted findings: 2/, /It is only a demo\./],
+  "review:original": [/2 changes since the original/, /\$75 → \$150/],
+  "interview:report": [/Payment service/, /1:50/, /3 of 5.*2 of 3.*1 of 1.*1 of 20.*1 of 13/s],
+};
+
+test("links of the board, of its review and of a report of format 2 show what they did", async () => {
+  const rows = read("a8caf2b8/board.tsv").trim().split("\n").slice(1).map((row) => row.split("\t"));
+  assert.deepEqual(rows.map(([name]) => name), Object.keys(BOARD));
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
+  for (const [name, address] of rows) {
+    await loadAnew(page, site, address);
+    for (const words of BOARD[name]) {
+      await see(page, words);
+    }
+    if (/review=/.test(address)) {
+      await page.getByRole("button", { name: BOARD[name][0], pressed: true }).waitFor();
+    }
+    if (name === "review:original") {
+      await press(page, "Restore the original");
+      const original = new URLSearchParams(rows[2][1].split("?")[1]).get("design");
+      await until(() => design(page) === inflateRawSync(Buffer.from(original, "base64url")).toString());
+    }
+  }
   assert.deepEqual(complaints, []);
 });

@@ -106,6 +106,14 @@ test("after a fix, My designs has the original, and the receiver of the link can
   const saved = await sender.evaluate(() => Object.values(localStorage));
   assert.ok(saved.some((entry) => entry.endsWith(`(original)\n${TINY}`)));
   const [url, fixed] = [sender.url(), design(sender)];
+  await sender.goto(board(`${linkTo(TINY)}&review=single-point.api`));
+  await sender.reload();
+  await press(sender, "Accept…");
+  await sender.locator("#review-reason").fill("A demo");
+  await sender.keyboard.press("Enter");
+  await until(() => design(sender).includes("[accept]"));
+  const after = await sender.evaluate(() => Object.values(localStorage));
+  assert.ok(saved.every((entry) => after.includes(entry)) && after.some((entry) => entry.includes("A demo")));
 
   const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   await page.goto(url.replace("&review", "&review=single-point.api"));

@@ -8,6 +8,7 @@ use design_interview::attempt::{Attempt, clock_time};
 use design_interview::problem::Problem;
 use design_interview::report::{Comparison, Report, SCOPE, Section};
 use design_interview::{loads, task};
+use lab_kit::web::library::persistence;
 use lab_kit::web::{clipboard, download};
 use lab_kit::{Lab, document};
 use labs_whiteboard::whiteboard::Whiteboard;
@@ -197,6 +198,7 @@ impl ReportPage {
         };
         tag!(div, class: "mock-tools")
             .child(buttons)
+            .maybe((!is_sent).then(|| html!(<persistence::Warning what="this interview" />)))
             .maybe(self.link.clone().map(field))
             .child(tag!(p, class: "mock-note", role: "status").text(self.status))
     }

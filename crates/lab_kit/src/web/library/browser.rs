@@ -1,11 +1,11 @@
 //! The storage of this browser.
 
-use super::{Failure, Kind, Library, Store};
+use super::{Failure, Kind, Library, Store, persistence};
 use crate::web::browser::{local_storage, session_storage};
 use web_sys::Storage;
 
-pub const LOCAL: &dyn Store = &Browser(local_storage);
-const SESSION: &dyn Store = &Browser(session_storage);
+pub const LOCAL: &dyn Store = &Browser { storage: local_storage, outlives_tab: true };
+const SESSION: &dyn Store = &Browser { storage: session_storage, outlives_tab: false };
 
 impl Library<'static> {
     pub const fn in_browser(kind: &'static Kind) -> Self {
@@ -13,25 +13,31 @@ impl Library<'static> {
     }
 }
 
-struct Browser(fn() -> Option<Storage>);
+struct Browser {
+    storage: fn() -> Option<Storage>,
+    outlives_tab: bool,
+}
 
 impl Store for Browser {
     fn keys(&self) -> Vec<String> {
-        let Some(storage) = self.0() else { return Vec::new() };
+        let Some(storage) = (self.storage)() else { return Vec::new() };
         (0..).map_while(|nth| storage.key(nth).ok()?).collect()
     }
 
     fn get(&self, key: &str) -> Option<String> {
-        self.0()?.get_item(key).ok()?
+        (self.storage)()?.get_item(key).ok()?
     }
 
     fn set(&self, key: &str, value: &str) -> Result<(), Failure> {
-        let storage = self.0().ok_or("this browser blocks storage for the site")?;
+        let storage = (self.storage)().ok_or("this browser blocks storage for the site")?;
+        if self.outlives_tab {
+            persistence::request();
+        }
         storage.set_item(key, value).map_err(|_| "this browser’s storage is full")
     }
 
     fn remove(&self, key: &str) {
-        let _ = self.0().map(|storage| storage.remove_item(key));
+        let _ = (self.storage)().map(|storage| storage.remove_item(key));
     }
 
     fn now_ms(&self) -> u64 {

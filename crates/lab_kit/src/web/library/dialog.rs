@@ -1,6 +1,6 @@
 //! The button “My designs” or “My scripts”, and its dialog.
 
-use super::{Content, Failure, Kind, Library, NAME_MAX, Saved, files};
+use super::{Content, Failure, Kind, Library, NAME_MAX, Saved, files, persistence};
 use crate::document;
 use crate::web::file;
 use gloo::events::EventListener;
@@ -216,14 +216,16 @@ impl Dialog {
             true => format!(
                 "None yet. A {noun} is saved here with your first edit, in this browser only."
             ),
-            false => "Each edit is saved, in this browser only. Download what you must not lose."
-                .to_owned(),
+            false => "Each edit is saved, in this browser only.".to_owned(),
         };
+        let warning = (!all.is_empty())
+            .then(|| html!(<persistence::Warning what={format!("your {noun}s")} />));
         tag!(dialog, class: "library", "aria-labelledby": TITLE)
             .node_ref(self.dialog.clone())
             .on(Rc::new(html::oncancel::Wrapper::new(ctx.link().callback(|_| Msg::Close))))
             .child(tag!(h2, id: TITLE, tabindex: "-1").text(words.title))
             .child(tag!(p).text(lead))
+            .maybe(warning)
             .child(
                 tag!(ul)
                     .children(all.iter().map(|saved| self.row(ctx, saved, Some(saved.id) == open))),

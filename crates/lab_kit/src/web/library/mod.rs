@@ -7,6 +7,7 @@ mod browser;
 pub mod dialog;
 pub mod files;
 mod memory;
+pub mod persistence;
 #[cfg(test)]
 mod tests;
 
@@ -73,7 +74,7 @@ pub struct Content {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Saved {
     pub id: u64,
-    /// It is 0 if the time is not known.
+    /// It is 0 for an earlier version that is only kept, such as a design before its fixes. No edit changes that.
     pub changed_ms: u64,
     /// The task that it belongs to.
     pub slot: String,
@@ -261,7 +262,8 @@ impl Library<'_> {
         self.put(Saved { name: self.free_name(&saved.name, None), ..saved })
     }
 
-    /// Saves an edit. `known` is the entry as this tab has last read or written it. A first edit makes one of this name.
+    /// Saves an edit. `known` is the entry as this tab has last read or written it. A first edit makes one of this name,
+    /// and so does an edit of an earlier version.
     pub fn save(
         self,
         known: &mut Option<Saved>,
@@ -269,6 +271,7 @@ impl Library<'_> {
         slot: &str,
         content: Content,
     ) -> Option<Warning> {
+        known.take_if(|known| known.changed_ms == 0 && known.content != content);
         let outcome = match known {
             None => self.add(name, slot, content),
             Some(known) => self.update(known, slot, content),

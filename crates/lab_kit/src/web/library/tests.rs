@@ -38,6 +38,18 @@ fn two_tabs_keep_each_others_work() {
 }
 
 #[test]
+fn an_edit_of_a_kept_version_is_saved_beside_it() {
+    let store = Memory::default();
+    let library = notes(&store);
+    library.rescue("Shop (original)", "free", "a".into()).unwrap();
+    let mut known = library.recognize(&library.all(), "a");
+    for text in ["b", "c"] {
+        assert_eq!(library.save(&mut known, "Shop", "free", text.into()), None);
+    }
+    assert_eq!(listed(library), ["Shop: c", "Shop (original): a"]);
+}
+
+#[test]
 fn an_entry_that_cannot_be_read_is_not_overwritten() {
     let store = Memory::default();
     let known = notes(&store).add("Shop", "free", "a".into()).unwrap();
