@@ -21,6 +21,10 @@ defaults:
 
 env:
   RELEASE: ${{ github.ref_name }}
+  # Where the newest release is; previews on other sites name it.
+  FAULTLINE_SITE_URL: ${{ vars.FAULTLINE_SITE_URL || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
+  # The manual links to the source code of this release.
+  FAULTLINE_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.sha }}/
 
 jobs:
   test:
@@ -33,11 +37,6 @@ jobs:
     container:
       image: rust:1.95-bookworm
       options: --init --shm-size 2g
-    env:
-      # Where the newest release is; previews on other sites name it.
-      FAULTLINE_SITE_URL: ${{ vars.FAULTLINE_SITE_URL || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
-      # The manual links to the source code of this release.
-      FAULTLINE_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.sha }}/
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -49,6 +48,29 @@ jobs:
         with:
           name: archives
           path: target/archives
+          if-no-files-found: error
+          overwrite: true
+
+  build-other-systems:
+    name: build on ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 120
+    strategy:
+      matrix:
+        os: [windows-2025, macos-15]
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: cargo xtask package
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: programs-${{ matrix.os }}
+          # The site of the release is the one that the job `build` has made.
+          path: |
+            target/archives
+            !target/archives/faultline-site-*
           if-no-files-found: error
           overwrite: true
 
@@ -87,7 +109,7 @@ jobs:
 
   # A deployment replaces the whole site, so the branch gh-pages keeps the older releases.
   keep:
-    needs: [test, start]
+    needs: [test, start, build-other-systems]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
@@ -183,6 +205,15 @@ jobs:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: archives
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          pattern: programs-*
+          path: others
+      - name: Add the programs for Windows and macOS
+        run: |
+          mv others/*/*.tar.gz .
+          grep --no-filename --invert-match faultline-site- others/*/SHA256SUMS >> SHA256SUMS
+          sha256sum --check --strict SHA256SUMS
       - name: Create the release with the archives and their digests
         env:
           GH_TOKEN: ${{ github.token }}

@@ -75,7 +75,11 @@ fn preview(Published { page, picture }: &Published) -> String {
 /// The policy of a page, with one digest for each script and style sheet in it.
 fn policy(html: &str) -> Result<String> {
     let digests = |element| -> Result<String> {
-        let digest = |text| format!(" 'sha256-{}'", STANDARD.encode(Sha256::digest(text)));
+        let digest = |text: &str| {
+            // A browser turns each line end into a line feed before it parses a page.
+            let text = text.replace("\r\n", "\n").replace('\r', "\n");
+            format!(" 'sha256-{}'", STANDARD.encode(Sha256::digest(text)))
+        };
         Ok(inline(element, html)?.into_iter().map(digest).collect())
     };
     let policy = [
@@ -132,6 +136,12 @@ mod tests {
         let html = format!("<head>{ANCHOR}<script>alert('Hello, world.');</script>");
         let sealed = seal(&html, None).unwrap();
         assert!(sealed.contains("'sha256-qznLcsROx4GACP2dm0UCKCzCG+HiZ1guq6ZZDob/Tng='"));
+    }
+
+    #[test]
+    fn a_digest_does_not_depend_on_line_ends() {
+        let of = |end| policy(&format!("<style>a {{}}{end}b {{}}</style>")).unwrap();
+        assert_eq!([of("\r\n"), of("\r")], [of("\n"), of("\n")]);
     }
 
     #[test]

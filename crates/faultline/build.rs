@@ -7,10 +7,10 @@ use std::fmt::Write as _;
 use std::fs;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{self, Command};
 
 use anyhow::{Context, Result, ensure};
-use bundler::{Build, TARGET};
+use bundler::Build;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
@@ -75,13 +75,25 @@ fn make(root: &Path, out: &Path) -> Result<PathBuf> {
     fs::create_dir_all(&site)?;
     // Static pages of the labs would need all labs compiled once more, and serve public hosts above all.
     bundler::bundle(root, &target, build, None, &site)?;
+    if !target.starts_with(out) {
+        // A virus scanner may still hold a file, and the site is complete.
+        _ = fs::remove_dir_all(&target);
+    }
     Ok(site)
+}
+
+/// Where the page is compiled. Microsoft's linker takes paths of 260 characters, and `out` alone has half of them.
+fn target_folder(out: &Path) -> PathBuf {
+    if cfg!(windows) {
+        env::temp_dir().join(format!("faultline-{}", process::id()))
+    } else {
+        out.join("target")
+    }
 }
 
 /// Compiles the page, and returns its target folder.
 fn compile(root: &Path, out: &Path, build: Build) -> Result<PathBuf> {
-    get_library()?;
-    let target = out.join("target");
+    let target = target_folder(out);
     let status = Command::new(env::var_os("CARGO").context("cargo names itself")?)
         .current_dir(root)
         .args(build.arguments())
@@ -92,23 +104,6 @@ fn compile(root: &Path, out: &Path, build: Build) -> Result<PathBuf> {
         .status()?;
     ensure!(status.success(), "the page could not be compiled");
     Ok(target)
-}
-
-/// Makes sure that the compiler has a standard library for browsers.
-fn get_library() -> Result<()> {
-    let rustc = env::var_os("RUSTC").context("cargo names the compiler")?;
-    let folder =
-        Command::new(rustc).args(["--print", "target-libdir", "--target", TARGET]).output()?;
-    let folder = String::from_utf8(folder.stdout)?;
-    if Path::new(folder.trim()).is_dir() {
-        return Ok(());
-    }
-    let added = Command::new("rustup").args(["target", "add", TARGET]).status();
-    ensure!(
-        added.is_ok_and(|status| status.success()),
-        "the compiler lacks the standard library for browsers: `rustup target add {TARGET}` gets it"
-    );
-    Ok(())
 }
 
 /// The site as a list in Rust, its files packed into a folder.

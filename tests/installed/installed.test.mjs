@@ -53,7 +53,8 @@ test("the page plays a lab, its chat is there, and it ends when it is told to", 
   assert.equal(packed.headers.get("content-encoding"), "gzip");
   assert.equal(await plain.text(), await packed.text());
   child.kill("SIGTERM");
-  assert.deepEqual(await once(child, "exit"), [0, null]);
+  // Windows has no signals, and Node ends the process by force.
+  assert.deepEqual(await once(child, "exit"), process.platform === "win32" ? [null, "SIGTERM"] : [0, null]);
 });
 
 test("a property is checked, and a link is replayed", async () => {

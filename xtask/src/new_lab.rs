@@ -103,6 +103,7 @@ fn capitalised(word: &str) -> String {
 
 /// A chapter's root with the lab's two lines: its private module, and its entry as the last.
 fn listed(root: &str, names: &Names) -> Result<String> {
+    let root = root.replace("\r\n", "\n");
     let (modules, list) =
         root.split_once("\nlab_kit::chapter!").context("the chapter has no `lab_kit::chapter!`")?;
     let (entries, end) = list.rsplit_once("    ],\n").context("the chapter's list has no end")?;

@@ -65,7 +65,10 @@ impl Project {
 
 /// A program with the lowest priority, where the system has `nice`.
 pub fn behind_others(program: impl AsRef<OsStr>) -> Command {
-    let Ok(nice) = which::which("nice") else { return Command::new(program) };
+    // That of Git for Windows would rewrite arguments that look like paths.
+    let Some(nice) = which::which("nice").ok().filter(|_| cfg!(unix)) else {
+        return Command::new(program);
+    };
     let mut command = Command::new(nice);
     command.args(["-n", "19"]).arg(program);
     command

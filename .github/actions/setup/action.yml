@@ -1,5 +1,5 @@
 name: setup
-description: Adds what `cargo xtask` needs to the container rust:1.95-bookworm. The checkout comes first.
+description: Adds what `cargo xtask` needs to the container rust:1.95-bookworm, or to a runner with Windows or macOS. The checkout comes first.
 
 runs:
   using: composite
@@ -12,7 +12,14 @@ runs:
       run: |
         # Git refuses a checkout that another user owns.
         git config --global --add safe.directory '*'
+    - name: Get the same Rust as the container has
+      if: runner.os != 'Linux'
+      shell: bash
+      run: |
+        rustup toolchain install 1.95 --profile minimal --no-self-update
+        rustup default 1.95
     - name: Get micromamba, which installs MySQL and the tools
+      if: runner.os == 'Linux'
       shell: bash
       env:
         VERSION: 2.9.0-0

@@ -18,7 +18,7 @@ pub fn compare(path: impl AsRef<Path>, expected: &str) {
     let path = path.as_ref();
     let stored = fs::read_to_string(path).unwrap_or_default();
     // To write the same text would have its crate compiled again.
-    if stored != expected {
+    if stored.replace("\r\n", "\n") != expected.replace("\r\n", "\n") {
         let change = stored.lines().zip(expected.lines()).find(|(old, new)| old != new);
         assert!(
             is_update(),

@@ -95,7 +95,9 @@ pub fn from_git(
     site: Option<&Path>,
 ) -> Result<PathBuf> {
     let target = package::target(project);
-    let (address, root) = (format!("file://{}", project.root.display()), target.join("installed"));
+    let path = project.root.display().to_string().replace('\\', "/");
+    let (address, root) =
+        (format!("file:///{}", path.trim_start_matches('/')), target.join("installed"));
     let mut cargo = tools.web_command("cargo");
     cargo.args(["install", "--locked", "--force", "--git", &address, name, "--root"]).arg(&root);
     cargo.env_remove(package::PACK).envs(site.map(|site| (package::PACK, site)));

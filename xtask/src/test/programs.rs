@@ -19,6 +19,13 @@ use crate::run;
 /// skip at run time. It writes a line into that file.
 const SKIPS: &str = "FAULTLINE_SKIPPED_TESTS";
 
+/// The variable that names the file of chosen tests, for the runner of the labs' tests. That takes one filter only.
+const CHOSEN: &str = "FAULTLINE_CHOSEN_TESTS";
+const LABS_RUNNER: &str = "crates/labs/tests/labs/main.rs";
+
+/// Windows takes 32,767 characters for a whole command line.
+const ARGUMENTS_MAX: usize = 30_000;
+
 /// Settings of glibc's allocator for tests that compute: huge pages, and freed memory is kept for the next state.
 const ALLOCATOR: &str =
     "glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=1000:glibc.malloc.top_pad=67108864";
@@ -75,6 +82,49 @@ pub fn compile(project: &Project, cargo: &mut Command) -> Result<Vec<Program>> {
 
 /// Runs these tests of a program. It prints only what a failed program has said.
 pub(super) fn run(program: &Program, tests: &[String]) -> Result<Counts> {
+    if program.source == LABS_RUNNER {
+        let list = program.path.with_extension("chosen");
+        fs::write(&list, tests.join("\n"))?;
+        return run_once(program, tests.len(), |command| command.env(CHOSEN, &list));
+    }
+    let mut counts = Counts::default();
+    for (filters, count) in filters(&program.tests()?, tests) {
+        counts += run_once(program, count, |command| command.arg("--exact").args(&filters))?;
+    }
+    Ok(counts)
+}
+
+/// The arguments that choose these tests among all, for as few runs as the length of a command line allows. Each
+/// comes with the number of its tests.
+fn filters<'a>(all: &'a [String], chosen: &'a [String]) -> Vec<(Vec<&'a str>, usize)> {
+    // A space and two quotes may come with each.
+    let length = |word: &str| word.len() + 3;
+    let others = all.iter().filter(|name| !chosen.contains(name));
+    let skips = Vec::from_iter(others.flat_map(|name| ["--skip", name]));
+    if skips.iter().map(|word| length(word)).sum::<usize>() <= ARGUMENTS_MAX {
+        return vec![(skips, chosen.len())];
+    }
+    let (mut runs, mut names, mut used) = (Vec::new(), Vec::new(), 0);
+    for name in chosen {
+        if used + length(name) > ARGUMENTS_MAX {
+            runs.push(std::mem::take(&mut names));
+            used = 0;
+        }
+        names.push(name.as_str());
+        used += length(name);
+    }
+    let with_count = |names: Vec<&'a str>| {
+        let count = names.len();
+        (names, count)
+    };
+    runs.into_iter().chain([names]).map(with_count).collect()
+}
+
+fn run_once(
+    program: &Program,
+    count: usize,
+    choose: impl FnOnce(&mut Command) -> &mut Command,
+) -> Result<Counts> {
     let mut command;
     if program.waits() {
         command = Command::new(&program.path);
@@ -84,9 +134,7 @@ pub(super) fn run(program: &Program, tests: &[String]) -> Result<Counts> {
         command = project::behind_others(&program.path);
         command.env("GLIBC_TUNABLES", ALLOCATOR);
     }
-    // The runner of the labs' tests takes one filter only, but any number of these.
-    let others = program.tests()?.into_iter().filter(|name| !tests.contains(name));
-    command.arg("--exact").args(others.flat_map(|name| ["--skip".to_owned(), name]));
+    choose(&mut command);
     let skips = program.path.with_extension("skipped");
     fs::write(&skips, "")?;
     command.current_dir(&program.folder).env(SKIPS, &skips);
@@ -95,7 +143,7 @@ pub(super) fn run(program: &Program, tests: &[String]) -> Result<Counts> {
     let output = command.stdin(Stdio::null()).output()?;
     let said = String::from_utf8_lossy(&output.stdout);
     let mut counts = count::in_cargo_output(&said);
-    let is_whole = counts.passed + counts.failed + counts.skipped == tests.len() as u64;
+    let is_whole = counts.passed + counts.failed + counts.skipped == count as u64;
     if !is_whole || (!output.status.success() && counts.failed == 0) {
         counts +=
             Counts::failed(&format!("{} ended early, with {}", program.source, output.status));
@@ -126,5 +174,19 @@ mod tests {
     fn a_failure_keeps_its_name_and_its_message() {
         let failure = "test b ... FAILED\n---- b stdout ----\nconnecting ... ok\n";
         assert_eq!(without_passed(&format!("test a ... ok\n{failure}")), failure);
+    }
+
+    #[test]
+    fn no_command_line_is_too_long_for_windows_and_each_chosen_test_runs_once() {
+        let all =
+            Vec::from_iter((0..4_000).map(|nth| format!("lab::some_long_name_of_a_test_{nth}")));
+        assert_eq!(filters(&all, &all[1..]), [(vec!["--skip", &*all[0]], 3_999)]);
+        let runs = filters(&all, &all[..2_000]);
+        assert!(
+            runs.iter().all(
+                |(names, count)| names.join(" ").len() < ARGUMENTS_MAX && names.len() == *count
+            )
+        );
+        assert!(runs.into_iter().flat_map(|(names, _)| names).eq(&all[..2_000]));
     }
 }

@@ -16,15 +16,20 @@ const PACKAGES: [&str; 5] = [".crate", ".tgz", ".whl", ".deb", ".conda"];
 pub fn check(sources: &[Source]) -> Vec<Breach> {
     let folders = env::home_dir().into_iter().chain([env::temp_dir()]);
     let folders = folders.filter(|folder| folder.parent().is_some());
-    let local: Vec<_> = folders.map(|folder| folder.join("").display().to_string()).collect();
+    let local: Vec<_> =
+        folders.map(|folder| with_slashes(&folder.join("").display().to_string())).collect();
     let mut breaches = Vec::new();
     for source in sources.iter().filter(|source| !source.path.ends_with("tidy/machines.rs")) {
-        for (line, text) in numbered(&source.text).filter(|(_, text)| text.contains('/')) {
+        for (line, text) in numbered(&source.text).filter(|(_, text)| text.contains(['/', '\\'])) {
             let what = complaint(text, &local);
             breaches.extend(what.map(|what| Breach { path: source.path.clone(), line, what }));
         }
     }
     breaches
+}
+
+fn with_slashes(path: &str) -> String {
+    path.replace('\\', "/")
 }
 
 fn complaint(text: &str, local: &[String]) -> Option<String> {
@@ -34,7 +39,8 @@ fn complaint(text: &str, local: &[String]) -> Option<String> {
         if is_registry(before, word) {
             return Some(format!("`{word}` is the address of a package registry"));
         }
-        if is_of_one_machine(word.trim_start_matches("file://"), local) {
+        let path = word.trim_start_matches("file://");
+        if is_personal_path(path) || local.iter().any(|it| with_slashes(path).starts_with(it)) {
             return Some(format!("`{word}` is a folder of one machine"));
         }
         before = word;
@@ -52,8 +58,8 @@ fn is_registry(before: &str, word: &str) -> bool {
     })
 }
 
-/// Whether a word is an absolute path into a checkout, to a user's hidden folder, or into a `local` folder.
-fn is_of_one_machine(word: &str, local: &[String]) -> bool {
+/// Whether a word is an absolute path into a checkout, or to a user's hidden folder.
+fn is_personal_path(word: &str) -> bool {
     let is_name = |text: &str| text.starts_with(char::is_alphabetic);
     let Some((folders, _)) = word
         .strip_prefix('/')
@@ -67,7 +73,6 @@ fn is_of_one_machine(word: &str, local: &[String]) -> bool {
             || folder.strip_prefix('.').is_some_and(is_name)
     };
     folders.split('/').skip(2).any(is_personal)
-        || local.iter().any(|folder| word.starts_with(folder))
 }
 
 #[cfg(test)]

@@ -56,5 +56,5 @@ fn main() {
         whiteboard::tests(),
         words::tests(),
     ];
-    libtest_mimic::run(&runner::ARGUMENTS, modules.into_iter().flatten().collect()).exit();
+    libtest_mimic::run(&runner::ARGUMENTS, runner::chosen(modules.into_iter().flatten())).exit();
 }

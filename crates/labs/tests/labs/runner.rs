@@ -4,7 +4,9 @@ use lab_kit::Entry;
 use lab_kit::check::findings::Order;
 use labs::search::Job;
 use libtest_mimic::{Arguments, Trial};
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
+use std::{env, fs};
 
 pub static ARGUMENTS: LazyLock<Arguments> = LazyLock::new(Arguments::from_args);
 
@@ -39,6 +41,15 @@ macro_rules! note {
             println!($($part)+);
         }
     };
+}
+
+/// The tests that `cargo xtask test` names in a file, or else all. Their names are too many for a command line.
+#[allow(clippy::disallowed_methods, reason = "a test runner is no model")]
+pub fn chosen(tests: impl Iterator<Item = Trial>) -> Vec<Trial> {
+    let Some(file) = env::var_os("FAULTLINE_CHOSEN_TESTS") else { return tests.collect() };
+    let names = fs::read_to_string(file).expect("the list of tests can be read");
+    let names = BTreeSet::from_iter(names.lines());
+    tests.filter(|test| names.contains(test.name())).collect()
 }
 
 /// The labs of the list, and the template.
