@@ -25,10 +25,13 @@ export default defineConfig([
   },
   { files: ["static/worker.js"], languageOptions: { globals: globals.worker } },
   { files: ["static/edge.js", "static/coi.js"], languageOptions: { globals: globals.serviceworker } },
-  { files: ["static/*.js"], ignores: ["static/worker.js"], languageOptions: { sourceType: "script" } },
+  { files: ["static/*.js"], ignores: ["static/{worker,loader,editor}.js"], languageOptions: { sourceType: "script" } },
+  // These must run in a browser that is too old for the rest.
+  { files: ["static/{folder,loading}.js"], languageOptions: { ecmaVersion: 2017 } },
+  { files: ["static/loader.js", START], languageOptions: { globals: { faultlineLoading: "readonly" } } },
   {
     // Some of their functions are sent to the page. `open` and `close` are the tests' own.
-    files: ["tests/e2e/**", "tests/installed/**", "tests/trunk/**"],
+    files: ["tests/e2e/**", "tests/installed/**", "tests/trunk/**", "tests/webkit/**"],
     languageOptions: { globals: { ...globals.browser, open: "off", close: "off" } },
   },
   { files: [PRELUDE, SCRIPTS], languageOptions: { sourceType: "script", parserOptions: { ecmaFeatures: { impliedStrict: true } } } },

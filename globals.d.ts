@@ -64,9 +64,11 @@ declare const BYTES: number;
 declare module "*/GLUE" {
   export default function init(options: { module_or_path: Promise<Response> }): Promise<typeof wasm>;
 }
-declare module "*/LOADER" {
-  const loader: typeof import("./static/loader.mjs").default;
-  export default loader;
-}
+// static/loading.js: what the program's start reports to it.
+declare var faultlineLoading: {
+  onStart(): void;
+  onProgress(bytes: { current: number; total: number }): void;
+  onFailure(reason: unknown): void;
+};
 // What the program exports, for the end-to-end tests.
 declare var wasmBindings: unknown;

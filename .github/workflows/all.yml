@@ -1,4 +1,4 @@
-# `cargo xtask test all`, in four jobs.
+# `cargo xtask test all` in four jobs, and `cargo xtask test` on Windows and macOS.
 name: all tests
 
 on:
@@ -38,7 +38,7 @@ jobs:
           - job: page
             stages: browser firefox pure-wasm trunk
           - job: site
-            stages: size installed e2e
+            stages: size installed e2e webkit
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -56,6 +56,22 @@ jobs:
           restore-keys: ${{ matrix.job }}-
       - run: .ci/run ${{ matrix.stages }}
 
+  other-systems:
+    name: test on ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2025, macos-15]
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: cargo xtask test
+
   # A release makes its archives in publish.yml. Between releases, this job shows that they can be made.
   package:
     if: github.ref_type != 'tag'
@@ -64,6 +80,22 @@ jobs:
     container:
       image: rust:1.95-bookworm
       options: --init --shm-size 2g
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: cargo xtask package
+
+  package-other-systems:
+    name: package on ${{ matrix.os }}
+    if: github.ref_type != 'tag'
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2025, macos-15]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

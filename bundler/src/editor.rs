@@ -1,4 +1,4 @@
-//! The code editor of the lab own-protocol: `static/editor.mjs`, and the modules that it imports from an npm package.
+//! The code editor of the lab own-protocol: `static/editor.js`, and the modules that it imports from an npm package.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -15,7 +15,7 @@ pub const COLUMN: &str = "page_tools_own_protocol";
 const PACKAGE: &str = npm_packages::EDITOR;
 
 /// Our module, in `static` and in the editor's folder of the site.
-const MODULE: &str = "editor.mjs";
+const MODULE: &str = "editor.js";
 const FOLDER: &str = "editor";
 
 /// How our module names the package's files, so that their types can be checked.
@@ -105,7 +105,7 @@ mod tests {
     #[test]
     fn just_the_imported_modules_are_copied() {
         let (site, files) = copied(&format!("import \"{IN_PACKAGE}deep/a.js\";\nuse(\"LAYOUT\");"));
-        assert_eq!(files.unwrap(), ["editor/b.js", "editor/deep/a.js", "editor/editor.mjs"]);
+        assert_eq!(files.unwrap(), ["editor/b.js", "editor/deep/a.js", "editor/editor.js"]);
         let text = |name| read(&site.path().join(FOLDER).join(name)).unwrap();
         assert_eq!(text(MODULE), "import \"./deep/a.js\";\nuse(\"a{content:\\\"\\\"}\");");
         assert_eq!(text("deep/a.js"), "export { b } from \"../b.js\";\n");

@@ -21,7 +21,7 @@ const NO_RELEASE: &str = "{ id: \"\", files: [], groups: {} }";
 const NOT_KEPT: [&str; 4] = [".", SCRIPT, "preview", "sitemap.xml"];
 
 /// How the names of the files begin that every lab needs, beside the front page.
-const SHELL: [&str; 6] = ["app-", "loader-", "style-", "worker.js", "favicon.svg", "manifest."];
+const SHELL: [&str; 5] = ["app-", "style-", "worker.js", "favicon.svg", "manifest."];
 
 /// Tells the worker the digest of each file, and which files the shell and each lab need.
 pub fn list(site: &Path, labs: &BTreeMap<String, Vec<String>>) -> Result<()> {

@@ -58,7 +58,7 @@ pub fn write(root: &Path, site: &Path) -> Result<String> {
             }
             "copy-file" | "copy-dir" => copy(&root.join(tag.value("href")?), site)?,
             "inline" => page += &inline(&read(root, tag.value("href")?)?),
-            "rust" => page += &start(&read(root, tag.value("data-initializer")?)?, site)?,
+            "rust" => page += &start(site)?,
             other => bail!("index.html wants `{other}` of the bundler, which knows no such thing"),
         }
     }
@@ -88,7 +88,7 @@ pub fn bare(script: &str) -> String {
 }
 
 /// What starts the program, and lets the browser load all that it needs at once.
-fn start(loader: &str, site: &Path) -> Result<String> {
+fn start(site: &Path) -> Result<String> {
     let take = |file: &str| -> Result<Vec<u8>> {
         let path = site.join(file);
         let bytes = fs::read(&path).with_context(|| format!("there is no {}", path.display()))?;
@@ -97,14 +97,11 @@ fn start(loader: &str, site: &Path) -> Result<String> {
     };
     let program = take(bind::PROGRAM)?;
     let glue = Named::write("app", "js", &take(bind::GLUE)?, site)?;
-    let loader = Named::write("loader", "mjs", bare(loader).as_bytes(), site)?;
     let bytes = program.len();
     let program = Named::write("app", "wasm", &program, site)?;
-    let mut html = String::new();
-    for module in [&glue, &loader] {
-        let Named { name, digest } = module;
-        write!(html, "\n    <link rel=\"modulepreload\" href=\"./{name}\" crossorigin{digest}>")?;
-    }
+    let Named { name, digest } = &glue;
+    let mut html =
+        format!("\n    <link rel=\"modulepreload\" href=\"./{name}\" crossorigin{digest}>");
     let Named { name, digest } = &program;
     write!(
         html,
@@ -113,7 +110,6 @@ fn start(loader: &str, site: &Path) -> Result<String> {
     )?;
     let script = bare(START)
         .replace("GLUE", &glue.name)
-        .replace("LOADER", &loader.name)
         .replace("PROGRAM", &program.name)
         .replace("BYTES", &bytes.to_string());
     write!(html, "\n    <script type=\"module\">\n{script}</script>")?;
@@ -197,8 +193,7 @@ mod tests {
 
     #[test]
     fn the_program_is_named_by_its_contents_wherever_it_is_named() {
-        let (folder, page) =
-            made("<link data-trunk rel=\"rust\" data-bin=\"x\" data-initializer=\"c.js\">");
+        let (folder, page) = made("<link data-trunk rel=\"rust\" data-bin=\"x\">");
         let page = page.unwrap();
         let program = format!("app-{}.wasm", short_digest(b"program"));
         assert_eq!(page.matches(&program).count(), 2, "{page}");

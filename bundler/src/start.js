@@ -1,11 +1,10 @@
 import init, * as bindings from "./GLUE";
-import loader from "./LOADER";
 
-const { onProgress, onFailure } = loader();
+const { onStart, onProgress, onFailure } = faultlineLoading;
 
 // The program is compiled while it comes, and the page says how much of it is here.
 async function program() {
-  const { ok, status, statusText, headers, body } = await fetch("./PROGRAM");
+  const { ok, status, statusText, body } = await fetch("./PROGRAM");
   if (!ok || !body) {
     throw new Error(`the program could not be loaded: ${status} ${statusText}`);
   }
@@ -17,10 +16,12 @@ async function program() {
       out.enqueue(part);
     },
   });
-  return new Response(body.pipeThrough(counted), { headers });
+  // A host need not know this type.
+  return new Response(body.pipeThrough(counted), { headers: { "Content-Type": "application/wasm" } });
 }
 
 try {
+  onStart();
   const wasm = await init({ module_or_path: program() });
   globalThis.wasmBindings = bindings;
   dispatchEvent(new CustomEvent("TrunkApplicationStarted", { detail: { wasm } }));

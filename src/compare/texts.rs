@@ -32,7 +32,8 @@ pub fn differences(pair: &Pair) -> [String; 2] {
 
 /// The field for the link of another text. `key` is the lab's word for a text.
 pub fn link_field(key: &str, field: &NodeRef, on_link: Callback<String>) -> Tag {
-    let input = tag!(input, "type": "text", spellcheck: "false", autocomplete: "off");
+    let input = tag!(input, "type": "text", spellcheck: "false", autocomplete: "off",
+        autocorrect: "off", autocapitalize: "off");
     let label =
         tag!(label).text(["Link of another ", key].concat()).child(input.node_ref(field.clone()));
     let field = field.clone();

@@ -137,7 +137,8 @@ impl Search {
 
     /// The field.
     pub fn field(&self) -> Tag {
-        tag!(input, "type": "search", "aria-label": "Search the labs and the manual", placeholder: "Search: quorum, B-tree, lock …")
+        tag!(input, "type": "search", "aria-label": "Search the labs and the manual", placeholder: "Search: quorum, B-tree, lock …",
+            autocorrect: "off", autocapitalize: "off", spellcheck: "false")
             .value(self.words.clone().into())
             .typed(self.on.reform(|event: InputEvent| SearchMsg::Typed(hear::input(&event).value())))
     }

@@ -24,7 +24,8 @@ pub fn OwnInput(OwnInputProps { lab, act }: &OwnInputProps) -> Html {
     let form = lab.field.map(|Field { label, example, button, submit }| {
         let input = tag!(input, "type": "text", id: "own-field", placeholder: example,
             autocomplete: "off", autocapitalize: "off", spellcheck: "false",
-            "aria-invalid": truth(error.is_some()))
+            "aria-invalid": truth(error.is_some()),
+            autocorrect: "off")
         .node_ref(node.clone());
         let why = tag!(small, class: "error", role: "alert", hidden: error.is_none())
             .text((*error).clone());

@@ -39,7 +39,8 @@ pub fn Seed(props: &SeedProps) -> Html {
         })
     };
     let entry = tag!(input, id: "seed", "type": "text", spellcheck: "false", autocomplete: "off",
-        size: "9", "aria-invalid": truth(*is_wrong))
+        size: "9", "aria-invalid": truth(*is_wrong),
+        autocorrect: "off", autocapitalize: "off")
     .value(format!("{:x}", props.seed).into())
     .changed(onchange);
     let fresh = tag!(button, title: "Start again from another seed (n)").clicked(fresh);

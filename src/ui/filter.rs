@@ -43,7 +43,8 @@ pub fn address(mut page: String, values: &[(&str, &str)]) -> String {
 
 /// The field for the words.
 pub fn field(name: &'static str, words: &str, on: Callback<String>) -> Tag {
-    tag!(input, "type": "search", "aria-label": name, placeholder: name)
-        .value(words.to_owned().into())
-        .typed(on.reform(|event: InputEvent| hear::input(&event).value()))
+    tag!(input, "type": "search", "aria-label": name, placeholder: name,
+        autocorrect: "off", autocapitalize: "off", spellcheck: "false")
+    .value(words.to_owned().into())
+    .typed(on.reform(|event: InputEvent| hear::input(&event).value()))
 }

@@ -84,9 +84,10 @@ impl Component for Class {
             into.clicked(ctx.link().callback(move |_| msg())).text(name)
         };
         let is_judging = self.marks.len() < self.submissions.len();
-        let task = tag!(input, "type": "text", id: &TASK_FIELD[1..]);
-        let links =
-            tag!(textarea, id: &LINKS_FIELD[1..], rows: "5", wrap: "off", spellcheck: "false");
+        let task = tag!(input, "type": "text", id: &TASK_FIELD[1..],
+            autocorrect: "off", autocapitalize: "off", spellcheck: "false");
+        let links = tag!(textarea, id: &LINKS_FIELD[1..], rows: "5", wrap: "off", spellcheck: "false",
+                autocorrect: "off", autocapitalize: "off");
         let buttons = tag!(div, class: "row")
             .child(button(tag!(button, class: "go"), "Judge the links", || {
                 ClassMsg::Judge(Choice::default())

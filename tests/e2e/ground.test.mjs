@@ -90,7 +90,7 @@ test("a script that is put into the page does not run", async () => {
 test("without JavaScript the page says what it needs", async () => {
   const { page, close } = await open(browser, { ...WITH_WORKER, javaScriptEnabled: false });
   await page.goto(companion);
-  assert.match(await page.locator("noscript, main").first().innerText(), /JavaScript and WebAssembly/);
+  assert.match(await page.locator("main").innerText(), /JavaScript and WebAssembly/);
   await close();
 });
 

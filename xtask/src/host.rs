@@ -20,11 +20,10 @@ const HEADERS: [(&str, &str); 4] = [
 ];
 
 /// What a browser must be told of a file by its ending; it finds out the rest by itself.
-const TYPES: [(&str, &str); 7] = [
+const TYPES: [(&str, &str); 6] = [
     ("css", "text/css"),
     ("html", "text/html; charset=utf-8"),
     ("js", "text/javascript"),
-    ("mjs", "text/javascript"),
     ("svg", "image/svg+xml"),
     ("wasm", "application/wasm"),
     ("webmanifest", "application/manifest+json"),

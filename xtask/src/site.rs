@@ -62,8 +62,7 @@ const RECORD: &str = ".inputs";
 const COMPRESSED: &str = ".compressed";
 
 /// Files that get smaller by compression; pictures and fonts are compressed already.
-const COMPRESSIBLE: [&str; 9] =
-    ["css", "html", "js", "json", "mjs", "svg", "txt", "wasm", "webmanifest"];
+const COMPRESSIBLE: [&str; 8] = ["css", "html", "js", "json", "svg", "txt", "wasm", "webmanifest"];
 
 /// The program that makes the site of the quick page. What takes a page apart is not needed, nor compiled.
 pub fn quick_bundler(project: &Project) -> Result<PathBuf> {

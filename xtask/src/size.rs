@@ -17,8 +17,8 @@ const BUDGET: &str = "budget.toml";
 /// Where a visit begins.
 const ENTRY: &str = "index.html";
 
-/// How the names of the program, its glue and its loader begin.
-const PROGRAM: [&str; 2] = ["app-", "loader-"];
+/// How the names of the program and its glue begin.
+const PROGRAM: &str = "app-";
 
 /// It names all files of the site, and loads only those that a visit has loaded.
 const SERVICE_WORKER: &str = "coi.js";
@@ -181,7 +181,7 @@ type Needs = BTreeMap<String, Vec<String>>;
 /// A lab's static page, the program's files among those of a first visit, and the chunks of lab and page.
 fn until_playable(lab: &str, own: &[String], page: &[String], first: &[String]) -> Vec<String> {
     let html = format!("lab/{}/{ENTRY}", lab.replace('_', "-"));
-    let program = first.iter().filter(|file| PROGRAM.iter().any(|start| file.starts_with(start)));
+    let program = first.iter().filter(|file| file.starts_with(PROGRAM));
     let files: BTreeSet<_> = program.chain(own).chain(page).chain([&html]).cloned().collect();
     files.into_iter().collect()
 }

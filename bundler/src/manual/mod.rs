@@ -38,7 +38,11 @@ pub fn write_all(root: &Path, site: &Path) -> Result<Vec<String>> {
     let scripts = page::read(root, "static/theme.js")? + &page::read(root, "static/manual.js")?;
     let layout = Layout { pages: &pages, style, script: page::inline(&scripts) };
 
-    fs::write(folder.join(page::FILE), sealed(&layout.front(), FOLDER, PREVIEW)?)?;
+    // Only this page has the address of a folder. A host may serve the others without their `.html`.
+    let slash = page::inline(&page::read(root, "static/folder.js")?);
+    let front =
+        layout.front().replacen("<title>", &format!("{}\n    <title>", slash.trim_start()), 1);
+    fs::write(folder.join(page::FILE), sealed(&front, FOLDER, PREVIEW)?)?;
     let mut addresses = vec![FOLDER.to_owned()];
     for page in &pages {
         let address = format!("{FOLDER}{}", page.file());

@@ -95,20 +95,15 @@ fn coloured(mut into: Tag, sentence: &'static str, colours: &[(&'static str, Col
     prose(into, &sentence[done..])
 }
 
-/// How far the app has come, or why it does not start. `static/loader.mjs` fills it in.
+/// How far the app has come, or why it does not start. `static/loading.js` takes these three over.
 pub fn loading(has_lesson: bool) -> Tag {
-    let failure = tag!(p, id: "loading-failure", role: "alert", hidden: true)
-        .text("The lab did not start. It needs WebAssembly and a complete download. ")
-        .text(if has_lesson { "You can read its lesson below. " } else { "" })
-        .text("The browser said: ")
-        .child(tag!(code, id: "loading-reason"));
-    let without_script = tag!(p)
-        .text("To play this lab, allow JavaScript and WebAssembly.")
+    let without_script = tag!(p, id: "loading-status", role: "status")
+        .text("The lab did not start, because its scripts did not run. Allow JavaScript and WebAssembly.")
         .text(if has_lesson { " Its lesson is below." } else { "" });
     tag!(div, class: "static-loading")
-        .child(tag!(progress, id: "loading-bar", "aria-label": "Loading the lab"))
-        .child(failure)
-        .child(tag!(noscript).child(without_script))
+        .child(without_script)
+        .child(tag!(p, id: "loading-failure", role: "alert", hidden: true))
+        .child(tag!(progress, id: "loading-bar", "aria-label": "Loading the lab", hidden: true))
 }
 
 #[cfg(test)]

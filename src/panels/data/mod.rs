@@ -154,8 +154,9 @@ impl Component for OwnData {
         let file = tag!(label, class: "button")
             .child(tag!(input, "type": "file", class: "unseen").changed(onchange))
             .text(if self.reading.is_some() { "Reading…" } else { "Choose a file" });
-        let text = tag!(textarea, rows: "5", "aria-label": "Pasted data", spellcheck: "false")
-            .node_ref(self.paste.clone());
+        let text = tag!(textarea, rows: "5", "aria-label": "Pasted data", spellcheck: "false",
+            autocorrect: "off", autocapitalize: "off")
+        .node_ref(self.paste.clone());
         let paste = tag!(details, class: "more")
             .child(tag!(summary).text("Paste text"))
             .child(text)

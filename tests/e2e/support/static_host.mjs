@@ -8,7 +8,6 @@ const TYPES = {
   ".css": "text/css",
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript",
-  ".mjs": "text/javascript",
   ".png": "image/png",
   ".svg": "image/svg+xml",
   ".webp": "image/webp",
@@ -16,7 +15,7 @@ const TYPES = {
   ".webmanifest": "application/manifest+json",
 };
 
-// Serves `folder` under `prefix` (with slashes at both ends); returns its address and its end. Each
+// Serves `folder` under `prefix`, and adds no slash to a folder's address. Returns its address and its end. Each
 // file waits for what `before` says of its path; where that is false, there is no such file, and where
 // it is "hang up", the connection is lost.
 export async function serveFolder(folder, prefix, before = () => true) {

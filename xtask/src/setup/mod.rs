@@ -51,6 +51,9 @@ pub enum Need {
     Chromium,
     /// Firefox with its driver.
     Firefox,
+    /// WebKitGTK with its driver and a display.
+    WebKit,
+    Nginx,
     /// The databases and proxies that the companion's tests start.
     Servers,
 }
@@ -82,6 +85,8 @@ impl Need {
             Need::Clippy => [components::missing("clippy", "clippy"), None],
             Need::Chromium => [browsers::missing_chromium(), browsers::missing_shell()],
             Need::Firefox => [browsers::missing_firefox(), cargo_tools::geckodriver(project)],
+            Need::WebKit => [browsers::missing_webkit(), None],
+            Need::Nginx => [servers::missing_nginx(), None],
             Need::Servers => [servers::missing(), servers::mysql(project)],
         };
         Ok(steps.into_iter().flatten().collect())

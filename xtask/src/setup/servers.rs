@@ -1,6 +1,7 @@
 //! The servers that the companion's tests and benchmarks start for themselves.
 
 use std::fs;
+use std::path::PathBuf;
 
 use anyhow::Context;
 
@@ -12,15 +13,24 @@ use crate::run;
 const MYSQL_VERSION: &str = "9.6.0";
 
 /// The step that installs them. Without a Redis, the tests of what companions share are left out. Without
-/// nginx so is that of the documented proxy, and without a clock that can be set for one program
-/// that of an edge whose clock jumps. `faultline isolation` is tested against PostgreSQL, PgBouncer and
+/// a clock that can be set for one program
+/// so is that of an edge whose clock jumps. `faultline isolation` is tested against PostgreSQL, PgBouncer and
 /// MariaDB.
 pub fn missing() -> Option<Missing<'static>> {
     let redis = which::which("redis-server").is_err().then_some("redis-server");
-    let nginx = which::which("nginx").is_err().then_some("nginx-light");
     let others = ["libfaketime", "mariadb-server", "pgbouncer", "postgresql"];
-    let packages: Vec<_> = redis.into_iter().chain(nginx).chain(others).collect();
+    let packages: Vec<_> = redis.into_iter().chain(others).collect();
     apt::missing("Servers for the companion's tests", &packages)
+}
+
+/// The step that installs nginx: as the host of the site, and as the documented proxy.
+pub fn missing_nginx() -> Option<Missing<'static>> {
+    if nginx().is_some() { None } else { apt::missing("nginx", &["nginx-light"]) }
+}
+
+/// Debian has it on root's PATH only.
+pub fn nginx() -> Option<PathBuf> {
+    ["nginx", "/usr/sbin/nginx"].into_iter().find_map(|name| which::which(name).ok())
 }
 
 /// The step that installs MySQL, against which `faultline isolation` is tested too. Debian has only

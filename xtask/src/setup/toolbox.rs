@@ -8,7 +8,7 @@ use std::process::Command;
 use anyhow::{Context, Result};
 
 use super::wasm_std::{self, StdFrom, Toolchain};
-use super::{browsers, cargo_tools, node};
+use super::{browsers, cargo_tools, node, servers};
 use crate::project::{self, Project};
 
 /// The tools of this machine.
@@ -84,5 +84,14 @@ impl Toolbox {
     /// Firefox and its driver.
     pub fn firefox(&self) -> Option<(PathBuf, PathBuf)> {
         Some((browsers::firefox()?, self.find("geckodriver")?))
+    }
+
+    /// The driver of WebKit, and `xvfb-run`.
+    pub fn webkit(&self) -> Option<(PathBuf, PathBuf)> {
+        browsers::webkit()
+    }
+
+    pub fn nginx(&self) -> Option<PathBuf> {
+        servers::nginx()
     }
 }

@@ -7,8 +7,8 @@ use anyhow::Result;
 use super::{Context, Outcome, cases, count, native};
 use crate::{companion, site};
 
-/// The test that starts `trunk serve` and opens its page.
-const TRUNK_TEST: &str = "tests/trunk/serve.test.mjs";
+/// The tests that start Trunk and open its pages.
+const TRUNK_TESTS: [&str; 2] = ["tests/trunk/serve.test.mjs", "tests/trunk/build.test.mjs"];
 
 pub fn chromium(context: &Context<'_>) -> Result<Outcome> {
     wasm_pack(context, "chrome", context.tools.chromium().is_some())
@@ -31,7 +31,7 @@ fn wasm_pack(context: &Context<'_>, browser: &str, is_installed: bool) -> Result
     Ok(Outcome::Counted(cases(&mut command, count::in_cargo_output)?))
 }
 
-/// The page as `trunk serve` builds and serves it. Trunk replaces the site in `dist`.
+/// The page as `trunk serve` and `trunk build --release` make it. Trunk replaces the site in `dist`.
 pub fn trunk(context: &Context<'_>) -> Result<Outcome> {
     let tools = context.tools;
     let has_tools = tools.has_node_packages() && tools.find("trunk").is_some();
@@ -42,7 +42,9 @@ pub fn trunk(context: &Context<'_>) -> Result<Outcome> {
         return Ok(Outcome::Skipped(format!("another program serves {}", companion::TRUNK)));
     }
     let mut node = tools.web_command("node");
-    node.args(["--test", "--test-reporter=spec", TRUNK_TEST])
+    node.args(["--test", "--test-reporter=spec", "--test-concurrency=1"])
+        .args(TRUNK_TESTS)
+        .envs(tools.nginx().map(|nginx| ("NGINX", nginx)))
         .env("FAULTLINE_URL", format!("{}/", companion::TRUNK))
         .env("CHROMIUM", chromium)
         // Trunk would read the usual value of this as a malformed flag.

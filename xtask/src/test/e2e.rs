@@ -32,7 +32,16 @@ const ENDING: &str = ".test.mjs";
 
 /// The files of the gate, in batches of about the same length. A file joins only in the place of another.
 const MAIN_PATHS: [&[&str]; 3] = [
-    &["labs_open", "lab", "hash_ring", "snowflake", "two_phase_commit", "queue_model", "manual"],
+    &[
+        "labs_open",
+        "lab",
+        "hash_ring",
+        "snowflake",
+        "two_phase_commit",
+        "queue_model",
+        "manual",
+        "nginx",
+    ],
     &["interview", "interview_board", "on_call", "chat_model", "chat_real", "cdn", "cdn_real"],
     &[
         "whiteboard",
@@ -84,6 +93,23 @@ pub(super) fn main_paths(context: &Context<'_>) -> Result<Outcome> {
     on_released_site(context, &batches)
 }
 
+/// The main paths in WebKit. Playwright cannot drive Debian's build, so these tests are apart from the others.
+pub(super) fn in_webkit(context: &Context<'_>) -> Result<Outcome> {
+    let Context { project, tools, .. } = context;
+    let Some((driver, display)) = tools.webkit().filter(|_| tools.has_node_packages()) else {
+        return Ok(Outcome::Skipped("it needs Node, WebKitGTK's driver and xvfb-run".to_owned()));
+    };
+    browser::released_site(context)?;
+    let program = native::both_programs(context)?.full;
+    let mut node = tools.command("node");
+    node.args(["--test", "--test-reporter=spec"])
+        .arg(format!("--test-timeout={}", LONGEST_BATCH.as_millis()))
+        .arg("tests/webkit/main_paths.test.mjs")
+        .env("WEBKIT_DRIVER", driver)
+        .env("XVFB_RUN", display);
+    Ok(Outcome::Counted(drive(node, &project.site(), program)?))
+}
+
 fn on_released_site(context: &Context<'_>, batches: &[Vec<String>]) -> Result<Outcome> {
     let Context { project, tools, .. } = context;
     let mut node = match node(tools) {
@@ -132,6 +158,7 @@ fn node(tools: &Toolbox) -> Result<Command> {
         .arg(format!("--test-concurrency={}", run::cores() + 1))
         .arg(format!("--test-timeout={}", LONGEST_BATCH.as_millis()))
         .env_remove("LABS")
+        .envs(tools.nginx().map(|nginx| ("NGINX", nginx)))
         .env("CHROMIUM", tools.headless_chromium().context("no chromium to drive")?);
     if let Some((full, _)) = tools.chromium() {
         node.env("FULL_CHROMIUM", full);

@@ -158,7 +158,7 @@ pub const STAGES: &[Stage] = &[
         name: "servers",
         groups: &[All],
         about: "the companion with real Redis, PostgreSQL, MariaDB, MySQL and nginx",
-        needs: &[Need::Servers],
+        needs: &[Need::Servers, Need::Nginx],
         run: native::servers,
     },
     Stage {
@@ -199,23 +199,30 @@ pub const STAGES: &[Stage] = &[
     Stage {
         name: "main-paths",
         groups: &[Gate],
-        about: "a part of `e2e`: every lab opens; the six first labs, board, review, interview and On call work",
-        needs: Need::SITE_IN_CHROMIUM,
+        about: "a part of `e2e`: every lab opens; the six first labs, board, review, interview, On call and nginx work",
+        needs: &[Need::WasmStd, NODE, Need::Chromium, Need::Nginx],
         run: e2e::main_paths,
     },
     Stage {
         name: "e2e",
         groups: &[All],
         about: "end-to-end tests of the built site in Chromium and Firefox",
-        needs: &[Need::WasmStd, NODE, Need::Chromium, Need::Firefox],
+        needs: &[Need::WasmStd, NODE, Need::Chromium, Need::Firefox, Need::Nginx],
         run: e2e::whole,
+    },
+    Stage {
+        name: "webkit",
+        groups: &[All],
+        about: "the six first labs with For real, the board with a review, and an interview work in Safari's engine",
+        needs: &[Need::WasmStd, NODE, Need::WebKit],
+        run: e2e::in_webkit,
     },
     // Before the release is compiled, Trunk's hook would wait for it. And Trunk replaces the released site.
     Stage {
         name: "trunk",
         groups: &[All],
-        about: "`trunk serve` serves a page that works",
-        needs: &[Need::WasmStd, NODE, Need::WasmBindgen, Need::Trunk, Need::Chromium],
+        about: "`trunk serve` serves a page that works, and so does nginx after `trunk build --release`",
+        needs: &[Need::WasmStd, NODE, Need::WasmBindgen, Need::Trunk, Need::Chromium, Need::Nginx],
         run: browser::trunk,
     },
     Stage {
@@ -248,7 +255,7 @@ pub const BESIDE_THE_COMPILER: [&str; 4] = ["tidy", "fmt", "javascript", "notice
 pub const MAY_BE_SKIPPED: [&str; 2] = ["advisories", "changed"];
 
 /// The stages that need the released site.
-pub const OF_THE_RELEASE: [&str; 4] = ["size", "installed", "main-paths", "e2e"];
+pub const OF_THE_RELEASE: [&str; 5] = ["size", "installed", "main-paths", "e2e", "webkit"];
 
 /// The group that the words behind `cargo xtask test` mean, unless they name stages.
 pub fn group(names: &[String]) -> Option<Group> {

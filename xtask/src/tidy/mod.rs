@@ -8,6 +8,7 @@ pub mod lock;
 mod machines;
 mod markdown;
 mod registry;
+mod styles;
 mod traces;
 mod unfinished;
 mod walls;
@@ -88,6 +89,10 @@ pub const RULES: &[Rule] = &[
         check: |_, sources| Ok(Verdict::Applied(labels::check(sources))),
     },
     Rule {
+        name: "no style sheet needs more than Safari 16.4",
+        check: |_, sources| Ok(Verdict::Applied(styles::check(sources))),
+    },
+    Rule {
         name: "a Markdown file has one title",
         check: |_, sources| Ok(Verdict::Applied(markdown::one_title(sources))),
     },
@@ -143,6 +148,8 @@ pub fn sources(project: &Project) -> Result<Vec<Source>> {
         }
         if let Ok(text) = String::from_utf8(fs::read(entry.path())?) {
             let path = entry.path().strip_prefix(&project.root)?;
+            // An editor on Windows may have saved it.
+            let text = text.replace("\r\n", "\n");
             sources.push(Source { path: path.to_string_lossy().replace('\\', "/"), text });
         }
     }

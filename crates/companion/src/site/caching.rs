@@ -20,7 +20,7 @@ pub fn cache_control(path: &Path) -> HeaderValue {
 }
 
 /// Whether a file is called as trunk calls hashed files: `style-1c2d3e4f5a6b7c8d.css`,
-/// `app-1c2d3e4f5a6b7c8d_bg.wasm`, `1c2d3e4f5a6b7c8d-loader.mjs`.
+/// `app-1c2d3e4f5a6b7c8d_bg.wasm`, `1c2d3e4f5a6b7c8d-loader.js`.
 fn names_its_contents(path: &Path) -> bool {
     let Some((stem, _)) =
         path.file_name().and_then(|name| name.to_str()).and_then(|name| name.split_once('.'))
@@ -51,7 +51,7 @@ mod tests {
     fn hashed_files_are_kept_forever() {
         expect("faultline-app-7f3a9c0b12d4e5f6.js", true);
         expect("faultline-app-7f3a9c0b12d4e5f6_bg.wasm", true);
-        expect("435a13e7db75cd6c-loader.mjs", true);
+        expect("435a13e7db75cd6c-loader.js", true);
         expect("v/1/style-fa9c0b12d4e5f6.css", true);
     }
 

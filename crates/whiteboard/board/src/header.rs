@@ -36,7 +36,9 @@ pub fn name(title: &str) -> &str {
 }
 
 pub fn close_menu() {
-    if let Ok(Some(menu)) = gloo::utils::document().query_selector(".own-menu:popover-open") {
+    if let Ok(Some(menu)) =
+        gloo::utils::document().query_selector(".own-menu:is(:popover-open, [data-open])")
+    {
         _ = menu.unchecked_into::<HtmlElement>().hide_popover();
     }
 }

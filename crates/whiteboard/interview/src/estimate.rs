@@ -79,7 +79,8 @@ fn field(form: Form<'_>, key: &str, quantity: Quantity, text: &str) -> (Tag, Tag
         }
     });
     let input = tag!(input, "type": "text", id: id.clone(), autocomplete: "off", autocapitalize: "off", spellcheck: "false",
-        maxlength: LETTERS_MAX + 1, "aria-invalid": is_wrong.then_some("true"), "aria-describedby": format!("{id}-echo"))
+        maxlength: LETTERS_MAX + 1, "aria-invalid": is_wrong.then_some("true"), "aria-describedby": format!("{id}-echo"),
+        autocorrect: "off")
         .value(text.to_owned().into())
         .typed(on_text.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value()));
     let class = if is_wrong { "mock-note error" } else { "mock-note" };

@@ -144,7 +144,8 @@ impl Drawing<'_> {
             let text = typed(&event);
             Msg::Set(label.clone(), text.clone(), set(text).map(Rc::new))
         };
-        tag!(input, id: id.to_owned(), "type": "text", autocapitalize: "off", autocomplete: "off", spellcheck: "false")
+        tag!(input, id: id.to_owned(), "type": "text", autocapitalize: "off", autocomplete: "off", spellcheck: "false",
+            autocorrect: "off")
             .value(value.into())
             .changed(self.send.reform(message))
     }

@@ -108,7 +108,8 @@ impl Surface {
         };
         // The attribute is only the first value. The property would overwrite the typing in each frame.
         let field = tag!(input, class: "wb-name", "type": "text", value: name.clone(),
-            autocapitalize: "off", autocomplete: "off", spellcheck: "false")
+            autocapitalize: "off", autocomplete: "off", spellcheck: "false",
+            autocorrect: "off")
         .pressed(input::some(send, move |event: KeyboardEvent| {
             (command_key(&event) == "Enter").then(|| typed(&event, true))
         }))

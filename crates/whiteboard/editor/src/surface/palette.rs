@@ -84,7 +84,8 @@ fn framed(shape: Tag) -> Tag {
 /// Enter takes the first result into the hand.
 fn search_field(first: Option<Held>, send: &Callback<Msg>) -> Tag {
     tag!(input, "type": "text", "aria-label": "Search components",
-        placeholder: "Postgres, Kafka, S3, …", autocapitalize: "off", autocomplete: "off", spellcheck: "false")
+        placeholder: "Postgres, Kafka, S3, …", autocapitalize: "off", autocomplete: "off", spellcheck: "false",
+        autocorrect: "off")
     .typed(send.reform(|event: InputEvent| Msg::Sought(event.target_unchecked_into::<HtmlInputElement>().value())))
     .pressed(input::some(send, move |event: KeyboardEvent| {
         first.filter(|_| command_key(&event) == "Enter").map(|held| Msg::Press(Grip::Tool(held)))

@@ -49,7 +49,8 @@ fn head(seat: &Seat, props: &SeatProps, on: &Callback<Wish>) -> Tag {
         Wish::Name(event.target_unchecked_into::<HtmlInputElement>().value())
     });
     let input = tag!(input, type: "text", class: "chat-name", dir: "auto", autocomplete: "off",
-        maxlength: Name::MOST, "aria-label": "Your name", "aria-invalid": wrong.as_ref().map(|_| "true"))
+        maxlength: Name::MOST, "aria-label": "Your name", "aria-invalid": wrong.as_ref().map(|_| "true"),
+        autocorrect: "off", autocapitalize: "off", spellcheck: "false")
     .value(seat.client.name.to_string().into())
     .changed(named);
     let is_cut = seat.off == Off::Cut && seat.redial.standing() == Standing::Off;
@@ -185,7 +186,8 @@ fn rooms(seat: &Seat, on: &Callback<Wish>) -> Tag {
     let other = tag!(form, class: "chat-join")
         .on_submit(submit)
         .child(tag!(input, type: "text", dir: "auto", autocomplete: "off", autocapitalize: "off",
-            maxlength: RoomName::MOST, placeholder: "another room", "aria-label": "Another room"))
+            maxlength: RoomName::MOST, placeholder: "another room", "aria-label": "Another room",
+            autocorrect: "off", spellcheck: "false"))
         .child(tag!(button, class: "small").text("Join"));
     let leave = (seat.client.talks.len() > 1).then(|| {
         tag!(button, type: "button", class: "small plain")

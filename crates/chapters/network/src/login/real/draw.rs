@@ -60,7 +60,8 @@ fn field(
         Command::Type(field, event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
     let area = tag!(textarea, rows: rows, autocomplete: "off", autocapitalize: "off", spellcheck: "false",
-        translate: "no", "aria-label": name);
+        translate: "no", "aria-label": name,
+        autocorrect: "off");
     tag!(label)
         .child(tag!(span).text(name))
         .child(area.value(bench.text(field).to_owned().into()).typed(typed))

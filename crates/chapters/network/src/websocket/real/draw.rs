@@ -116,7 +116,8 @@ fn entry(
         wish(event.target_unchecked_into::<HtmlInputElement>().value())
     });
     let input = tag!(input, type: "text", spellcheck: "false", autocomplete: "off",
-        autocapitalize: "off", "aria-invalid": wrong.map(|_| "true"))
+        autocapitalize: "off", "aria-invalid": wrong.map(|_| "true"),
+        autocorrect: "off")
     .value(value.to_owned().into())
     .typed(hear);
     let why = wrong.map(|(_, why)| {

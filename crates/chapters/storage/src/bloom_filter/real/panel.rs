@@ -178,7 +178,8 @@ impl Panel {
             Some(Msg::Open(Source::File(file)))
         });
         let file = tag!(input, "type": "file", class: "unseen").changed(choose);
-        let pasted = tag!(textarea, rows: "1", "aria-label": "Pasted names", placeholder: "or paste names here");
+        let pasted = tag!(textarea, rows: "1", "aria-label": "Pasted names", placeholder: "or paste names here",
+            autocorrect: "off", autocapitalize: "off", spellcheck: "false");
         let sources = tag!(div, class: "row")
             .child(tag!(label, class: "button").child(file).text("Choose a list"))
             .child(

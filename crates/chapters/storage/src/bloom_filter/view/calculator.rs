@@ -19,7 +19,8 @@ pub fn Calculator() -> Html {
             texts[nth] = event.target_unchecked_into::<HtmlInputElement>().value();
             state.set(texts);
         });
-        let input = tag!(input, "type": "text",  autocomplete: "off");
+        let input = tag!(input, "type": "text",  autocomplete: "off",
+            autocorrect: "off", autocapitalize: "off", spellcheck: "false");
         tag!(label).text(name).child(input.value(texts[nth].clone().into()).typed(typed))
     };
     let result = match answer(&texts[0], &texts[1]) {

@@ -117,7 +117,8 @@ impl Stage {
         };
         let hint = canvas.pick("Type a user name", "Type a name");
         let input = tag!(input, "type": "text", "aria-label": "User name", placeholder: hint,
-             autocomplete: "off", autocapitalize: "none", spellcheck: "false");
+             autocomplete: "off", autocapitalize: "none", spellcheck: "false",
+            autocorrect: "off");
         tag!(div, class: "bloom-field")
             .on(Rc::new(onfocusin::Wrapper::new(link.callback(|_| Msg::Focus(true)))))
             .on(Rc::new(onfocusout::Wrapper::new(link.callback(|_| Msg::Focus(false)))))

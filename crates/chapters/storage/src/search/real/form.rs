@@ -82,7 +82,8 @@ pub fn query(
 ) -> Tag {
     let typed =
         |event: InputEvent| Input::Query(event.target_unchecked_into::<HtmlInputElement>().value());
-    let field = tag!(input, "type": "search", dir: "auto", autocapitalize: "off", "aria-describedby": SYNTAX_ID)
+    let field = tag!(input, "type": "search", dir: "auto", autocapitalize: "off", "aria-describedby": SYNTAX_ID,
+        autocorrect: "off", spellcheck: "false")
         .value(question.query.clone().into())
         .typed(input.reform(typed));
     let fields = tag!(div, class: "fields")

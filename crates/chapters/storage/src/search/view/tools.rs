@@ -65,8 +65,9 @@ fn TextField(TextFieldProps { has_room, act }: &TextFieldProps) -> Html {
             }
         }
     };
-    let field = tag!(input, "type": "text", placeholder: "Cold noodle soup", autocapitalize: "off")
-        .node_ref(node);
+    let field = tag!(input, "type": "text", placeholder: "Cold noodle soup", autocapitalize: "off",
+        autocorrect: "off", spellcheck: "false")
+    .node_ref(node);
     tag!(form)
         .on_submit(submit)
         .child(tag!(label).text("Text").child(field))

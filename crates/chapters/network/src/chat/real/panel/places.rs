@@ -62,7 +62,8 @@ impl Panel {
             .as_ref()
             .map(|why| tag!(span, class: "error", role: "alert").text(["✕ ", why, "."].concat()));
         let input = tag!(input, type: "text", spellcheck: "false", autocomplete: "off",
-            autocapitalize: "off", "aria-invalid": why.as_ref().map(|_| "true"))
+            autocapitalize: "off", "aria-invalid": why.as_ref().map(|_| "true"),
+            autocorrect: "off")
         .value(self.address.clone().into())
         .typed(typed);
         let label = tag!(label, class: "socket-entry")

@@ -164,7 +164,8 @@ fn field(name: &'static str, value: &str, class: &'static str, hear: Callback<St
     });
     let field =
         tag!(input, type: "text", autocomplete: "off", autocapitalize: "off", spellcheck: "false",
-        maxlength: "400")
+        maxlength: "400",
+            autocorrect: "off")
         .value(value.to_owned().into())
         .typed(typed);
     tag!(label, class: class).key(class).child(tag!(span).text(name)).child(field)
@@ -213,7 +214,8 @@ fn bytes(asked: &UseStateHandle<Asked>, is_wrong: bool) -> Tag {
     let field =
         tag!(textarea, rows: "2", autocomplete: "off", autocapitalize: "off", spellcheck: "false",
         maxlength: TEXT_MAX, "aria-describedby": "ws-hex-why",
-        "aria-invalid": if is_wrong { "true" } else { "false" })
+        "aria-invalid": if is_wrong { "true" } else { "false" },
+            autocorrect: "off")
         .value(asked.bytes.clone().into())
         .typed(typed);
     tag!(label, class: "hex").child(tag!(span).text("The bytes: edit or paste them")).child(field)

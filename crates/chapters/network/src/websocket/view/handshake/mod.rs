@@ -98,7 +98,8 @@ fn entry(text: &UseStateHandle<String>, answer: &Answer) -> Tag {
     let is_wrong = if matches!(answer, Answer::Broken(..)) { "true" } else { "false" };
     let field = tag!(textarea, rows: "10", autocomplete: "off", autocapitalize: "off",
         spellcheck: "false", maxlength: TEXT_MAX, "aria-describedby": "ws-verdict",
-        "aria-invalid": is_wrong)
+        "aria-invalid": is_wrong,
+        autocorrect: "off")
     .value((**text).clone().into())
     .typed(typed);
     tag!(label).child(tag!(span).text("The request")).child(field)

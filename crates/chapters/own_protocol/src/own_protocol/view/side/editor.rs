@@ -1,4 +1,4 @@
-//! The field for the script: the element `script-editor` of `static/editor.mjs`, or else a plain one.
+//! The field for the script: the element `script-editor` of `static/editor.js`, or else a plain one.
 
 use super::marks::Marks;
 use gloo::events::EventListener;
@@ -9,7 +9,7 @@ use widgets::tag::Tag;
 use yew::prelude::*;
 
 /// Where the bundler puts the element's module.
-const MODULE: &str = "editor/editor.mjs";
+const MODULE: &str = "editor/editor.js";
 const NAME: &str = "The script, in JavaScript";
 /// The id of the line that names the editor's keys.
 const KEYS: &str = "script-keys";
@@ -66,7 +66,8 @@ impl Component for Editor {
             (field, "Ctrl+Enter checks. Ctrl+M frees the Tab key.")
         } else {
             let field = tag!(textarea, "aria-label": NAME, "aria-describedby": KEYS,
-                spellcheck: "false", autocapitalize: "off");
+                spellcheck: "false", autocapitalize: "off",
+                autocorrect: "off");
             let missing = "Colours and line numbers are missing: the files of the npm package \
                 prism-code-editor could not be loaded.";
             (field.value(text).typed(oninput).into(), missing)

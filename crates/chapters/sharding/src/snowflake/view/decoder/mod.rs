@@ -131,7 +131,8 @@ fn entry(asked: &UseStateHandle<Asked>, is_wrong: bool) -> Tag {
     let field = tag!(input, type: "text", autocomplete: "off", autocapitalize: "off",
         spellcheck: "false", maxlength: TEXT_MAX, "aria-describedby": "flake-why",
         placeholder: "a number, a link, a UUID, a ULID, an ObjectId",
-        "aria-invalid": if is_wrong { "true" } else { "false" })
+        "aria-invalid": if is_wrong { "true" } else { "false" },
+        autocorrect: "off")
     .value(asked.text.clone().into())
     .typed(typed)
     .on_click(|event| event.target_unchecked_into::<HtmlInputElement>().select());

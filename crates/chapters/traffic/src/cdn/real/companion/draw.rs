@@ -94,7 +94,9 @@ fn switches(panel: &Panel, on: &Callback<Wish>) -> Tag {
 
 /// What is asked for where the origin is a person's own: that does as it does.
 fn path(panel: &Panel, on: &Callback<Wish>) -> Tag {
-    let input = tag!(input, "type": "text", autocomplete: "off").value(panel.path.clone().into());
+    let input = tag!(input, "type": "text", autocomplete: "off",
+        autocorrect: "off", autocapitalize: "off", spellcheck: "false")
+    .value(panel.path.clone().into());
     tag!(fieldset)
         .child(tag!(legend).text("What is asked for"))
         .child(entry("Path", input, on, Wish::Path))

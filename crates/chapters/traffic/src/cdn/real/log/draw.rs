@@ -66,7 +66,8 @@ fn zone(panel: &Panel, link: &Scope<Panel>) -> Tag {
         PanelMsg::Format(event.target_unchecked_into::<HtmlInputElement>().value())
     });
     let format = tag!(input, "type": "text", spellcheck: "false", autocapitalize: "off",
-        placeholder: "nginx’s log_format, or time,-,key,size");
+        placeholder: "nginx’s log_format, or time,-,key,size",
+        autocorrect: "off");
     let format = tag!(label, class: "cdn-log-format")
         .text("Log format, if it is not detected")
         .child(format.changed(edit));
