@@ -16,6 +16,7 @@ mod limit_req;
 mod mcp;
 #[cfg(unix)]
 mod on_call;
+#[cfg(unix)]
 mod one_seat;
 #[path = "../common/port.rs"]
 mod port;

@@ -50,6 +50,7 @@ fn released_flags_are_still_there() {
         let (command, flag) = line.rsplit_once(' ').unwrap_or(("", line));
         commands.entry(command).or_default().push(flag);
     }
+    commands.retain(|command, _| cfg!(unix) || *command != "one-seat");
     for (command, flags) in commands {
         let words: Vec<&str> = command.split_whitespace().chain(["--help"]).collect();
         let help = faultline(&words, b"").out;
