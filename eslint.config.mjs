@@ -28,7 +28,7 @@ export default defineConfig([
   { files: ["static/*.js"], ignores: ["static/{worker,loader,editor}.js"], languageOptions: { sourceType: "script" } },
   // These must run in a browser that is too old for the rest.
   { files: ["static/{folder,loading}.js"], languageOptions: { ecmaVersion: 2017 } },
-  { files: ["static/loader.js", START], languageOptions: { globals: { faultlineLoading: "readonly" } } },
+  { files: ["static/{loader,register}.js", START], languageOptions: { globals: { faultlineLoading: "readonly" } } },
   {
     // Some of their functions are sent to the page. `open` and `close` are the tests' own.
     files: ["tests/e2e/**", "tests/installed/**", "tests/trunk/**", "tests/webkit/**"],

@@ -66,6 +66,7 @@ declare module "*/GLUE" {
 }
 // static/loading.js: what the program's start reports to it.
 declare var faultlineLoading: {
+  reload(): void;
   onStart(): void;
   onProgress(bytes: { current: number; total: number }): void;
   onFailure(reason: unknown): void;

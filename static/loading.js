@@ -9,7 +9,7 @@
     CSS.supports("color", "color-mix(in srgb, red, red)") &&
     "adoptedStyleSheets" in document;
 
-  let [failure, isSlow, isStarted] = ["", false, false];
+  let [failure, isSlow, isOver] = ["", false, false];
   /** @param {string} name */
   const part = (name) => document.getElementById(`loading-${name}`);
 
@@ -59,7 +59,7 @@
 
   /** @param {unknown} reason */
   async function fail(reason) {
-    if (failure || isStarted) {
+    if (failure || isOver) {
       return;
     }
     say(`${reason} Reload to try again.`);
@@ -89,7 +89,7 @@
     draw();
   }, SLOW_MS);
 
-  addEventListener("TrunkApplicationStarted", () => (isStarted = true));
+  addEventListener("TrunkApplicationStarted", () => (isOver = true));
   addEventListener("error", (event) => {
     const { target, filename, message } = event;
     if (target instanceof HTMLScriptElement ? target.type === "module" : target instanceof HTMLLinkElement && target.rel === "stylesheet") {
@@ -99,10 +99,15 @@
     }
   }, { capture: true });
 
-  // These are the hooks of Trunk's initializer.
   window.faultlineLoading = {
-    // The app would replace the message, and may be unreadable.
+    // A browser may fail all downloads as soon as a reload begins, and that is no failure to report.
+    reload() {
+      isOver = true;
+      location.reload();
+    },
+    // The others are the hooks of Trunk's initializer.
     onStart() {
+      // The app would replace the message, and may be unreadable.
       if (failure) {
         throw new Error(failure);
       }

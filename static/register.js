@@ -44,7 +44,7 @@
     } else if (reloads < 2) {
       await worker();
       sessionStorage.setItem(RELOADS, String(reloads + 1));
-      location.reload();
+      faultlineLoading.reload();
     }
   }
   // Workers or storage may be forbidden; the page then runs without shared memory.
