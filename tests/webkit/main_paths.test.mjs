@@ -87,9 +87,9 @@ test("a lab's menu is as high as its content, and the colours are the theme's", 
 test("a design on the board is reviewed and fixed", async () => {
   await frontPage();
   await press(/^Review my design/);
-  await press(/^Web app with jobs/);
+  await press(/^Retry storm/);
   await press(/^Review$/);
-  await see(".review[data-done] h3", /weakness/);
+  await see(".review[data-done] h3", /^\d+ weakness/);
   await press(/^/, ".review-finding > button");
   await press(/^Apply fix/);
   await see(".review-changes", /since the original/);

@@ -24,6 +24,7 @@ mod limits;
 #[cfg(unix)]
 mod nginx;
 mod packed;
+#[cfg(unix)]
 mod people;
 #[path = "../common/port.rs"]
 mod port;
@@ -32,6 +33,7 @@ mod program;
 #[cfg(unix)]
 mod released;
 mod shutdown;
+#[cfg(unix)]
 #[path = "../common/skip.rs"]
 mod skip;
 mod slow;

@@ -134,6 +134,7 @@ impl Resuming {
     }
 
     /// What it is called.
+    #[cfg(unix)]
     pub fn name(&self) -> &str {
         &self.name
     }

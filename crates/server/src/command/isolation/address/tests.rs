@@ -1,5 +1,3 @@
-use std::fs;
-
 use super::Kind::{Mysql, Postgres};
 use super::*;
 
@@ -114,6 +112,7 @@ fn what_may_be_about_security_is_never_ignored() {
 #[cfg(unix)]
 #[test]
 fn variables_and_files_fill_what_the_url_leaves_open() {
+    use std::fs;
     use std::os::unix::fs::PermissionsExt;
 
     let folder = tempfile::tempdir().unwrap();
