@@ -195,7 +195,7 @@ mod tests {
         ] {
             assert!(page.contains(part), "{part} is not in {page}");
         }
-        assert!(page.find("<base ") < page.find("<link "));
+        assert!(page.find("<base ") < page.find("<link rel="));
         assert!(!page.contains("stylesheet"));
     }
 

@@ -12,7 +12,8 @@ import { answer } from "./searches.mjs";
 import { skipWithout } from "./skip.mjs";
 import { until } from "./waits.mjs";
 
-const { NGINX } = process.env;
+// nginx itself reads the variable NGINX.
+const NGINX = process.env.NGINX_PROGRAM;
 
 export const skip = skipWithout("nginx", NGINX);
 

@@ -44,7 +44,7 @@ pub fn trunk(context: &Context<'_>) -> Result<Outcome> {
     let mut node = tools.web_command("node");
     node.args(["--test", "--test-reporter=spec", "--test-concurrency=1"])
         .args(TRUNK_TESTS)
-        .envs(tools.nginx().map(|nginx| ("NGINX", nginx)))
+        .envs(tools.nginx().map(|nginx| ("NGINX_PROGRAM", nginx)))
         .env("FAULTLINE_URL", format!("{}/", companion::TRUNK))
         .env("CHROMIUM", chromium)
         // Trunk would read the usual value of this as a malformed flag.

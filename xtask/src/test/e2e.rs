@@ -158,7 +158,7 @@ fn node(tools: &Toolbox) -> Result<Command> {
         .arg(format!("--test-concurrency={}", run::cores() + 1))
         .arg(format!("--test-timeout={}", LONGEST_BATCH.as_millis()))
         .env_remove("LABS")
-        .envs(tools.nginx().map(|nginx| ("NGINX", nginx)))
+        .envs(tools.nginx().map(|nginx| ("NGINX_PROGRAM", nginx)))
         .env("CHROMIUM", tools.headless_chromium().context("no chromium to drive")?);
     if let Some((full, _)) = tools.chromium() {
         node.env("FULL_CHROMIUM", full);
