@@ -12,7 +12,7 @@ use crate::lab_page::{ON_CALL, way_up};
 use crate::{page, seal};
 
 const SCRIPT: &str = concat!(include_str!("../../static/folder.js"), include_str!("forward.js"));
-const CASES: &str = "crates/on_call/cases";
+const CASES: &str = "crates/design/on_call/cases";
 
 /// Writes a page for each lab, which a static one may replace. The labs are not compiled for this machine, so their folders name them.
 pub fn write_all(root: &Path, site: &Path) -> Result<()> {

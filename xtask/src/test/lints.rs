@@ -159,8 +159,7 @@ mod tests {
             "src/",
             "crates/chapters/",
             "crates/labs/src/",
-            "crates/on_call/",
-            "crates/whiteboard/",
+            "crates/design/",
         ];
         let views = sources.iter().filter(|file| folders.iter().any(|f| file.path.starts_with(f)));
         let is_wasm_only = |line: &str| {

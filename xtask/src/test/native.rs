@@ -45,8 +45,8 @@ const FOLDERS_WITH_VIEWS: [&str; 5] = [
     "crates/lab_kit/",
     "crates/labs/",
     "crates/chapters/",
-    "crates/on_call/",
-    "crates/whiteboard/",
+    "crates/design/on_call/",
+    "crates/design/whiteboard_",
 ];
 
 /// Parts of the names of those of the companion's tests that start a server of others, or set a clock.
@@ -88,12 +88,12 @@ const LONG_IN_ONE_LAB: [&str; 4] = [
 const NEED_ENGINE: [&str; 5] = ["all", "own_protocol", "own-protocol", "script", "scripts"];
 
 /// The parts of the product by their folders, for the summary. The first that fits counts.
-const PARTS: [(&str, &str); 15] = [
+const PARTS: [(&str, &str); 14] = [
     ("crates/kernel/", "kernel"),
     ("crates/libs/", "libraries"),
+    ("crates/text/", "libraries"),
     ("crates/chapters/", "the labs' own tests"),
-    ("crates/whiteboard/", "the labs' own tests"),
-    ("crates/on_call/", "the labs' own tests"),
+    ("crates/design/", "the design tool"),
     ("crates/labs/tests/golden", "golden traces"),
     ("crates/lesson_macro/", "the kit, and the tests that every lab must pass"),
     ("crates/lab", "the kit, and the tests that every lab must pass"),
@@ -102,7 +102,6 @@ const PARTS: [(&str, &str); 15] = [
     ("crates/edge_worker/", "companion: site, chat and edge"),
     ("crates/server/", "command line, and released links"),
     ("crates/command_kit/", "command line, and released links"),
-    ("crates/design_cli/", "command line, and released links"),
     ("src/", "the page"),
 ];
 
@@ -166,7 +165,7 @@ fn is_long_search(program: &Program, test: &str) -> bool {
     let is_long = program.source.starts_with("crates/labs/tests/")
         && SEARCHES.iter().any(|part| test.contains(part));
     let plays_outages =
-        program.source.starts_with("crates/on_call/") && test.starts_with("fairness::");
+        program.source.starts_with("crates/design/on_call/") && test.starts_with("fairness::");
     is_long || plays_outages || LONG_IN_ONE_LAB.iter().any(|part| test.contains(part))
 }
 

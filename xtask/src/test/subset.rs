@@ -47,8 +47,7 @@ impl Subset {
 
     fn design(project: &Project) -> Result<Subset> {
         let mut subset = Subset::chapter(project, "whiteboard")?;
-        let folders = ["libs/design", "design_cli/", "command_kit/", "on_call/", "whiteboard/"];
-        subset.folders.extend(folders.map(|folder| format!("crates/{folder}")));
+        subset.folders.extend(["crates/design/", "crates/command_kit/"].map(str::to_owned));
         subset.packages.extend(["labs_on_call", "whiteboard_*"].map(str::to_owned));
         subset.commands = &["design", "mcp", "on_call", "readme", "review", "walk_throughs"];
         Ok(subset)
@@ -98,7 +97,7 @@ mod tests {
             ("labs/tests/golden.rs", "a", [true, true]),
             ("server/src/lib.rs", "command::replay::released::a", [true, true]),
             ("server/tests/command/main.rs", "review::a", [false, true]),
-            ("libs/design_sim/src/lib.rs", "saga::a", [false, true]),
+            ("design/design_sim/src/lib.rs", "saga::a", [false, true]),
         ] {
             let found =
                 subsets.each_ref().map(|subset| subset.has_test(&format!("crates/{source}"), test));

@@ -12,15 +12,15 @@ const KIT: &str = "crates/lab_kit/src/";
 
 /// The whiteboard's top folders, each with the path by which its files name it.
 const WHITEBOARD: [(&str, &str); 9] = [
-    ("crates/libs/design/src/", "crate::"),
-    ("crates/libs/design_interview/src/", "crate::"),
-    ("crates/libs/design_size/src/", "crate::"),
-    ("crates/libs/design_review/src/", "crate::"),
-    ("crates/libs/design_sim/src/", "crate::"),
-    ("crates/libs/design_import/src/", "crate::"),
+    ("crates/design/design/src/", "crate::"),
+    ("crates/design/design_interview/src/", "crate::"),
+    ("crates/design/design_size/src/", "crate::"),
+    ("crates/design/design_review/src/", "crate::"),
+    ("crates/design/design_sim/src/", "crate::"),
+    ("crates/design/design_import/src/", "crate::"),
     ("crates/chapters/whiteboard/src/whiteboard/", "crate::whiteboard::"),
-    ("crates/whiteboard/board/src/", "crate::"),
-    ("crates/on_call/src/", "crate::"),
+    ("crates/design/whiteboard_board/src/", "crate::"),
+    ("crates/design/on_call/src/", "crate::"),
 ];
 
 /// The kit's folders by job. Each part of one counts as a module.

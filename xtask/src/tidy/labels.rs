@@ -7,9 +7,9 @@ const SHOWN: [&str; 7] = [
     "src/",
     "crates/chapters/",
     "crates/lab_kit/src/",
-    "crates/libs/design_sim/src/",
-    "crates/on_call/",
-    "crates/whiteboard/",
+    "crates/design/design_sim/src/",
+    "crates/design/on_call/",
+    "crates/design/whiteboard_",
     "crates/widgets/src/",
 ];
 

@@ -54,7 +54,7 @@ const ENDINGS: [&str; 10] = ["css", "csv", "html", "js", "lua", "md", "mjs", "rs
 const COMMANDS: [&str; 5] = [
     "crates/command_kit/src/",
     "crates/companion/src/",
-    "crates/design_cli/src/",
+    "crates/design/design_cli/src/",
     "crates/server/src/",
     "xtask/src/",
 ];

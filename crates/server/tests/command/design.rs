@@ -276,7 +276,7 @@ fn harm_without_an_slo_is_a_warning_and_a_tick_says_that_no_fault_was_tried() {
 
 #[test]
 fn a_solution_is_judged_under_the_third_act_of_its_case() {
-    let outage = include_str!("../../../on_call/cases/twilio-2013.toml");
+    let outage = include_str!("../../../design/on_call/cases/twilio-2013.toml");
     let done = design("judge", outage, &["--prevent", "twilio-2013"]);
     assert_eq!(done.code, Some(1));
     assert!(done.out.starts_with("Taken from the task: the faults, the SLOs"), "{}", done.out);

@@ -1,7 +1,6 @@
 //! The whiteboard: does your design stay fast, and does its data stay right?
 //!
-//! This is the lab. The crates `design`, `design_sim` and `design_import` have the file, the engine and the import.
-//! Those in `crates/whiteboard` have the picture and the editor.
+//! This is the lab. `crates/design` has the file, the engine, the picture and the editor.
 
 pub mod briefs;
 mod card;

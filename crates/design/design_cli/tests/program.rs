@@ -5,7 +5,7 @@ use std::process::Command;
 
 /// The exit code, output and errors of a command line, in the root of the repository.
 fn run(line: &str) -> (i32, String, String) {
-    run_in(Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../..")), line)
+    run_in(Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../..")), line)
 }
 
 fn run_in(folder: &Path, line: &str) -> (i32, String, String) {
@@ -20,7 +20,7 @@ fn run_in(folder: &Path, line: &str) -> (i32, String, String) {
 
 #[test]
 fn the_command_of_the_readme_prints_the_review_beside_it() {
-    let readme = include_str!("../../../README.md");
+    let readme = include_str!("../../../../README.md");
     let line = readme.lines().find_map(|line| line.strip_prefix("faultline-design ")).unwrap();
     let review = readme.split("```").find_map(|block| block.strip_prefix("text\n")).unwrap();
     let (code, out, _) = run(line.split('#').next().unwrap());
@@ -48,7 +48,7 @@ fn help_advice_and_errors_name_this_program() {
 
 #[test]
 fn released_flags_are_still_there() {
-    for line in include_str!("../../server/tests/released/a8caf2b8/flags-design.txt").lines() {
+    for line in include_str!("../../../server/tests/released/a8caf2b8/flags-design.txt").lines() {
         let (command, flag) = line.rsplit_once(' ').unwrap_or(("", line));
         assert!(run(&format!("{command} --help")).1.contains(flag), "{line}");
     }
@@ -65,7 +65,7 @@ fn only_a_link_without_a_base_comes_with_a_note() {
 #[cfg(unix)]
 #[test]
 fn the_workflow_fails_a_pull_request_only_for_what_it_adds() {
-    let workflow = include_str!("../../../examples/design-review.yml");
+    let workflow = include_str!("../../../../examples/design-review.yml");
     let script = workflow.split("run: |\n").nth(1).unwrap().split("\n\n").next().unwrap();
     let programs =
         std::env::current_exe().unwrap().ancestors().nth(2).unwrap().display().to_string();
@@ -133,7 +133,7 @@ mod docs {
     #[test]
     fn each_whole_example_is_a_design() {
         let mut count = 0;
-        for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs")).unwrap()
+        for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs")).unwrap()
         {
             let path = entry.unwrap().path();
             if path.extension().is_some_and(|ending| ending == "md") {
@@ -158,7 +158,7 @@ mod docs {
             ("Load shedding", "recovers", "backlog"),
         ];
         let recipes =
-            Vec::from_iter(include_str!("../../../docs/recipes.md").split("\n## ").skip(1));
+            Vec::from_iter(include_str!("../../../../docs/recipes.md").split("\n## ").skip(1));
         assert_eq!(recipes.len(), expected.len());
         for (recipe, (title, slo, cause)) in recipes.into_iter().zip(expected) {
             assert_eq!(recipe.lines().next(), Some(title));
@@ -217,7 +217,7 @@ mod docs {
 
     #[test]
     fn the_tutorial_and_the_review_print_what_they_show() {
-        assert_eq!(follow(include_str!("../../../docs/tutorial.md")), [0, 1, 0, 1, 0]);
-        assert_eq!(follow(include_str!("../../../docs/review.md")), [1]);
+        assert_eq!(follow(include_str!("../../../../docs/tutorial.md")), [0, 1, 0, 1, 0]);
+        assert_eq!(follow(include_str!("../../../../docs/review.md")), [1]);
     }
 }

@@ -44,7 +44,7 @@ use yew::prelude::*;
 
 pub const STYLE: &str = concat!(
     include_str!("style.css"),
-    include_str!("../../../picture/src/draw/strips.css"),
+    include_str!("../../../whiteboard_picture/src/draw/strips.css"),
     include_str!("bar.css")
 );
 

@@ -15,7 +15,7 @@ use whiteboard_player::Playback;
 
 /// The case that the manual shows.
 pub(super) fn own() -> &'static str {
-    include_str!("../../../docs/on-call.md")
+    include_str!("../../../../docs/on-call.md")
         .split("```")
         .find_map(|it| it.strip_prefix("toml\n"))
         .unwrap()

@@ -8,7 +8,7 @@ use serde::Deserialize;
 use super::tool::{Texts, Tool};
 use crate::link::link;
 
-const DESIGN: &str = include_str!("../../../../docs/design-file.md");
+const DESIGN: &str = include_str!("../../../../../docs/design-file.md");
 /// The sections that every design needs.
 const BASICS: [&str; 8] = [
     "# The design file",
@@ -25,7 +25,7 @@ const NETWORK: [&str; 4] = ["Connections", "Bytes", "Regions", "Crawls"];
 
 macro_rules! systems {
     ($($name:literal),+) => {
-        &[$(include_str!(concat!("../../../chapters/whiteboard/designs/systems/", $name, ".toml"))),+]
+        &[$(include_str!(concat!("../../../../chapters/whiteboard/designs/systems/", $name, ".toml"))),+]
     };
 }
 

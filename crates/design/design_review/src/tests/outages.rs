@@ -16,7 +16,7 @@ fn each_outage_gives_its_own_weakness() {
         ("stack-exchange-2016", Cascade, HealthCheck, "web"),
         ("twilio-2013", Duplicate, Data(Duplicate), "charge"),
     ] {
-        let path = format!("{}/../../on_call/cases/{case}.toml", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/../on_call/cases/{case}.toml", env!("CARGO_MANIFEST_DIR"));
         let outage = Subject::new(&std::fs::read_to_string(path).unwrap());
         assert!(outage.baseline.design.run.faults.is_empty());
         let found = outage.first(&|found| {
