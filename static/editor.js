@@ -1,5 +1,5 @@
 // The element `script-editor` of the lab own-protocol: prism-code-editor, driven by attributes. Only that lab's column
-// loads it. The bundler copies the modules that it imports (bundler/src/editor.rs).
+// loads it. The bundler copies the modules that it imports (tools/bundler/src/editor.rs).
 //
 // `text` is the script. `ran` has the lines that explain the `step`, as in "12 5", `callers` those that led there,
 // `wrote` those that changed fields, and `failed` that of a failure.

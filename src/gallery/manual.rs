@@ -1,5 +1,5 @@
 //! The sections of the manual that a search finds. Their text is a file of the site, which comes with the first
-//! search. `bundler/src/manual/mod.rs` writes it.
+//! search. `tools/bundler/src/manual/mod.rs` writes it.
 
 use crate::shell::browser;
 use crate::tabs::lesson;

@@ -1,5 +1,5 @@
 //! The notices that go with the page and the companion: the licences of what they are built from. Which
-//! licences are allowed stands in `deny.toml`.
+//! licences are allowed stands in `tools/deny.toml`.
 //!
 //! cargo-deny lists licences without their texts. cargo-about writes them, but conda-forge does not have it, so
 //! a fresh machine would have to compile it first.

@@ -38,14 +38,14 @@ const INPUTS: [&str; 25] = [
     "crates/edge_worker",
     "crates/kernel",
     "crates/lab_kit",
-    "crates/lab_pages",
     "crates/labs",
     "crates/lesson_macro",
     "crates/libs",
     "crates/text",
     "crates/widgets",
-    "bundler",
-    "splitter",
+    "tools/bundler",
+    "tools/lab_pages",
+    "tools/splitter",
     "xtask/src/site.rs",
 ];
 

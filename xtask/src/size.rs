@@ -12,7 +12,7 @@ use crate::run::{cores, side_by_side};
 use crate::{site, split};
 
 /// Below the workspace root.
-const BUDGET: &str = "budget.toml";
+const BUDGET: &str = "tools/budget.toml";
 
 /// Where a visit begins.
 const ENTRY: &str = "index.html";

@@ -1,5 +1,5 @@
 //! The documentation, and the public items of the library crates compared with those of the release. One run of
-//! rustdoc serves both. `crates/released` has the rules and the lists.
+//! rustdoc serves both. `tools/released` has the rules and the lists.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -55,7 +55,7 @@ fn compare(context: &Context<'_>, task: &str) -> Result<Outcome> {
         describe_workspace(context)?;
         (task, project.target.clone())
     };
-    let (json, lists) = (target.join("doc"), project.root.join("crates/released"));
+    let (json, lists) = (target.join("doc"), project.root.join("tools/released"));
     one_case(Command::new(program(context, "released")).arg(task).arg(json).arg(lists))
 }
 

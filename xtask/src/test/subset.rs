@@ -60,7 +60,7 @@ impl Subset {
                 || self.commands.contains(&module)
                 || self.labs.contains(&module.replace('_', "-"))
         };
-        let is_above_all_labs = ["crates/labs/", "crates/lab_pages/", "crates/server/"]
+        let is_above_all_labs = ["crates/labs/", "tools/lab_pages/", "crates/server/"]
             .iter()
             .any(|folder| source.starts_with(folder));
         self.folders.iter().any(|folder| source.starts_with(folder))

@@ -11,7 +11,7 @@ use anyhow::{Context, Result};
 use crate::lab_page::{ON_CALL, way_up};
 use crate::{page, seal};
 
-const SCRIPT: &str = concat!(include_str!("../../static/folder.js"), include_str!("forward.js"));
+const SCRIPT: &str = concat!(include_str!("../../../static/folder.js"), include_str!("forward.js"));
 const CASES: &str = "crates/design/on_call/cases";
 
 /// Writes a page for each lab, which a static one may replace. The labs are not compiled for this machine, so their folders name them.
@@ -58,7 +58,7 @@ mod tests {
     #[test]
     fn each_lab_gets_a_page_that_leads_to_it_and_may_run_its_script() {
         let site = tempfile::tempdir().unwrap();
-        write_all(&Path::new(env!("CARGO_MANIFEST_DIR")).join(".."), site.path()).unwrap();
+        write_all(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."), site.path()).unwrap();
         let html = fs::read_to_string(site.path().join("lab/hash-ring/index.html")).unwrap();
         assert!(html.contains("href=\"../../#/lab/hash-ring\""), "{html}");
         assert!(html.contains("script-src 'self' 'wasm-unsafe-eval' 'sha256-"), "{html}");

@@ -168,7 +168,7 @@ pub fn escaped(text: &str) -> String {
 mod tests {
     use super::*;
 
-    const FRONT: &str = include_str!("../../index.html");
+    const FRONT: &str = include_str!("../../../index.html");
 
     fn lab() -> Lab {
         Lab {

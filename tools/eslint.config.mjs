@@ -5,9 +5,9 @@ import { defineConfig, globalIgnores } from "eslint/config";
 import globals from "globals";
 
 // Parts of the site into which the build writes something.
-const CHUNKS = "splitter/src/loader.js";
-const START = "bundler/src/start.js";
-const LAB_PAGE = "bundler/src/{lab_page,forward}.js";
+const CHUNKS = "tools/splitter/src/loader.js";
+const START = "tools/bundler/src/start.js";
+const LAB_PAGE = "tools/bundler/src/{lab_page,forward}.js";
 // What runs in QuickJS: the node's API, and the scripts of the exercises.
 const PRELUDE = "crates/chapters/own_protocol/src/**";
 const SCRIPTS = "{examples,crates/{chapters/own_protocol,server/tests,server/tests/released/*}/scripts}/**";

@@ -1,7 +1,7 @@
 use super::*;
 
 fn read(markdown: &str, source: Option<&str>) -> Page {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut links = Links::new(&root, source.map(str::to_owned));
     Page::read("a", &format!("# A\n{markdown}"), &mut links).unwrap()
 }
@@ -63,8 +63,8 @@ fn the_search_gets_each_paragraph_and_row_as_a_line() {
 #[test]
 fn each_released_address_has_its_page() {
     let site = tempfile::tempdir().unwrap();
-    write_all(&Path::new(env!("CARGO_MANIFEST_DIR")).join(".."), site.path()).unwrap();
-    for address in include_str!("../../../crates/server/tests/released/a8caf2b8/manual.txt").lines()
+    write_all(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."), site.path()).unwrap();
+    for address in include_str!("../../../../crates/server/tests/released/a8caf2b8/manual.txt").lines()
     {
         assert!(site.path().join(address).exists(), "{address}");
     }

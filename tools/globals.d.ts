@@ -1,6 +1,6 @@
 // What the checked scripts find around them, and types that several of their functions share.
 
-// splitter/src/loader.js: the build writes in what each root needs, and puts the file into the glue.
+// tools/splitter/src/loader.js: the build writes in what each root needs, and puts the file into the glue.
 type Chunk = [file: string, integrity: string];
 type Coming<T> = Record<string, Promise<T>>;
 type Once = <T>(known: Coming<T>, key: string, begin: () => Promise<T>) => Promise<T>;
@@ -59,7 +59,7 @@ declare const registration: ServiceWorkerRegistration;
 declare const clients: { claim(): Promise<void> };
 declare function skipWaiting(): Promise<void>;
 
-// bundler/src/start.js: the build writes in the names of the files and the size of the program.
+// tools/bundler/src/start.js: the build writes in the names of the files and the size of the program.
 declare const BYTES: number;
 declare module "*/GLUE" {
   export default function init(options: { module_or_path: Promise<Response> }): Promise<typeof wasm>;

@@ -58,7 +58,7 @@ fn read_all(root: &Path, links: &mut Links<'_>) -> Result<Vec<Page>> {
         let file = file?.file_name().to_string_lossy().into_owned();
         if let Some(name) = file.strip_suffix(".md").filter(|it| !FOR_CONTRIBUTORS.contains(it)) {
             let path = [FOLDER, &file].concat();
-            ensure!(position(name).is_some(), "add {path} to bundler/src/manual/contents.rs");
+            ensure!(position(name).is_some(), "add {path} to tools/bundler/src/manual/contents.rs");
             pages.push(Page::read(name, &page::read(root, &path)?, links).context(path)?);
         }
     }
