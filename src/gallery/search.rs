@@ -10,11 +10,11 @@ use crate::tabs::lesson;
 use crate::terms;
 use crate::terms::Explainer;
 use crate::ui::hear;
+use design_catalog::interviews::{self, Listed};
 use lab_kit::measure::numbers::counted;
 use lab_kit::{Chunk, Listing, Missing, chunk};
 use labs::LABS;
 use labs::finder::{self, Entry};
-use labs::problems::{self, Listed};
 use labs::terms::{TERMS, Term};
 use wasm_bindgen_futures::spawn_local;
 use widgets::tag;
@@ -177,7 +177,7 @@ impl Hits {
         entries.extend(TERMS.iter().map(|term| Entry::new(term.name, term.forms, &[])));
         let first_problem = entries.len();
         entries.extend(
-            problems::LIST
+            interviews::LIST
                 .iter()
                 .map(|problem| Entry::new(problem.name, &[problem.also, "design"], &[])),
         );
@@ -194,7 +194,7 @@ impl Hits {
             labs: from(0).filter_map(|nth| LABS.get(nth)).collect(),
             pages: from(LABS.len()).filter_map(|nth| PAGES.get(nth)).collect(),
             terms: from(LABS.len() + PAGES.len()).filter_map(|nth| TERMS.get(nth)).collect(),
-            problems: from(first_problem).map(|nth| &problems::LIST[nth]).collect(),
+            problems: from(first_problem).map(|nth| &interviews::LIST[nth]).collect(),
             is_corrected: ranking.is_corrected,
         }
     }

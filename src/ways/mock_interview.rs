@@ -5,7 +5,7 @@ use crate::shell::design_page::behind_whiteboard;
 use crate::shell::masthead::titled;
 use crate::shell::route::Route;
 use crate::shell::{browser, styles};
-use labs::problems::{LIST, Listed};
+use design_catalog::interviews::{LIST, Listed};
 use whiteboard_interview::{Host, PAGE, Props, Status};
 use widgets::tag;
 use widgets::tag::Tag;

@@ -6,7 +6,7 @@ import { deflateRawSync } from "node:zlib";
 import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
 
-const DESIGNS = new URL("../../crates/chapters/whiteboard/designs/", import.meta.url);
+const DESIGNS = new URL("../../crates/design/design_catalog/designs/", import.meta.url);
 const EXAMPLE_SECONDS = 60;
 const browser = await launch();
 

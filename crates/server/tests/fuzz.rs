@@ -301,7 +301,7 @@ fn typed_estimates() {
 #[test]
 fn links_of_interviews() {
     let editions = [Attempt::default(), Attempt::read(r#"{"format":1}"#).unwrap()]
-        .map(|attempt| labs::problems::read("short-links", &attempt).unwrap());
+        .map(|attempt| design_catalog::interviews::read("short-links", &attempt).unwrap());
     check!().for_each(|bytes: &[u8]| {
         let Ok(attempt) = Attempt::read(&String::from_utf8_lossy(bytes)) else { return };
         let problem = &editions[usize::from(attempt.is_format_1())];

@@ -155,12 +155,7 @@ mod tests {
     #[test]
     fn no_other_view_has_code_that_only_wasm32_compiles() {
         let sources = tidy::sources(&Project::locate().unwrap()).unwrap();
-        let folders = [
-            "src/",
-            "crates/chapters/",
-            "crates/labs/src/",
-            "crates/design/",
-        ];
+        let folders = ["src/", "crates/chapters/", "crates/labs/src/", "crates/design/"];
         let views = sources.iter().filter(|file| folders.iter().any(|f| file.path.starts_with(f)));
         let is_wasm_only = |line: &str| {
             line.contains(r#"= "wasm"#) && !line.contains("cfg!(") && !line.contains("cfg(not(")

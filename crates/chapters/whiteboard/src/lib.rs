@@ -5,7 +5,7 @@
 pub mod whiteboard;
 
 #[doc(hidden)]
-pub use whiteboard::{command, internal, problems};
+pub use whiteboard::{command, internal};
 
 lab_kit::chapter! {
     title: "Your own design",

@@ -199,7 +199,7 @@ fn steps_beyond(own: &Endpoint, other: &Endpoint) -> Option<String> {
 mod tests {
     use super::*;
 
-    const EXAMPLE: &str = include_str!("../../../chapters/whiteboard/designs/example.toml");
+    const EXAMPLE: &str = include_str!("../../design_catalog/designs/example.toml");
 
     /// The words above the changed example, and above the example.
     fn both_ways(changes: &[(&str, &str)]) -> [String; 2] {
@@ -256,7 +256,7 @@ mod tests {
 
     #[test]
     fn regions_sizes_and_faults_are_named() {
-        let problem = include_str!("../../../chapters/whiteboard/problems/video.toml");
+        let problem = include_str!("../../design_catalog/problems/video.toml");
         let (text, _) = problem.split_once("\n[challenge]").unwrap();
         let video = Design::read(text).unwrap();
         for (old, new, words) in [

@@ -133,7 +133,8 @@ mod docs {
     #[test]
     fn each_whole_example_is_a_design() {
         let mut count = 0;
-        for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs")).unwrap()
+        for entry in
+            std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs")).unwrap()
         {
             let path = entry.unwrap().path();
             if path.extension().is_some_and(|ending| ending == "md") {

@@ -2,7 +2,7 @@
 
 use crate::message::{Dialog, FileMsg, Msg};
 use design::Design;
-use labs_whiteboard::internal::TEMPLATES;
+use design_catalog::TEMPLATES;
 use std::rc::Rc;
 use web_sys::HtmlDialogElement;
 use whiteboard_editor::surface;

@@ -68,7 +68,7 @@ fn is_draining(live: &Live, part: PartId) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use labs_whiteboard::internal::TEMPLATES;
+    use design_catalog::TEMPLATES;
 
     fn after(live: &mut Live, seconds: u64) -> String {
         live.seek(live.now() + seconds * SECOND);

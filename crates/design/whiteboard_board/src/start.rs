@@ -2,7 +2,7 @@
 
 use crate::message::{Dialog, FileMsg, Msg, button};
 use design::Kind;
-use labs_whiteboard::internal::TEMPLATES;
+use design_catalog::TEMPLATES;
 use whiteboard_editor::files;
 use whiteboard_editor::hub::ToEditor;
 use whiteboard_editor::library::LIBRARY;

@@ -8,12 +8,12 @@ use super::host::{Host, Props};
 use super::report::{LINK_KEY, ReportPage};
 use super::storage::Kept;
 use super::{api, diagram, estimate, history, requirements, sized};
+use design_catalog::interviews;
 use design_interview::attempt::{Attempt, Step};
 use design_interview::problem::Problem;
 use gloo::events::EventListener;
 use lab_kit::document;
 use lab_kit::web::library::LOCAL;
-use labs_whiteboard::problems;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -39,7 +39,8 @@ pub fn draw(Props { address, host }: Props) -> Html {
             .into()
     };
     let (key, query) = address.split_once('?').unwrap_or((&address, ""));
-    let Some(problem) = problems::LIST.iter().map(|listed| listed.key).find(|known| *known == key)
+    let Some(problem) =
+        interviews::LIST.iter().map(|listed| listed.key).find(|known| *known == key)
     else {
         return frame(
             refusal(host, "Nothing is here", format!("There is no design problem “{key}”.")).into(),
@@ -62,7 +63,7 @@ pub fn draw(Props { address, host }: Props) -> Html {
 }
 
 fn edition(key: &str, attempt: &Attempt) -> Rc<Problem> {
-    Rc::new(problems::read(key, attempt).expect("a test reads each listed problem"))
+    Rc::new(interviews::read(key, attempt).expect("a test reads each listed problem"))
 }
 
 fn refusal(host: Host, title: &'static str, why: String) -> Tag {

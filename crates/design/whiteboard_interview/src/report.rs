@@ -8,10 +8,9 @@ use design_interview::attempt::{Attempt, clock_time};
 use design_interview::problem::Problem;
 use design_interview::report::{Comparison, Report, SCOPE, Section};
 use design_interview::{loads, task};
+use lab_kit::document;
 use lab_kit::web::library::persistence;
 use lab_kit::web::{clipboard, download};
-use lab_kit::{Lab, document};
-use labs_whiteboard::whiteboard::Whiteboard;
 use std::rc::Rc;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -44,7 +43,7 @@ impl Props {
         let mut judged = task::judged(design, &self.problem.design);
         task::raise_budget(&mut judged, self.attempt.extra_budget());
         task::raise_budget(&mut judged, task::balancer_price(design));
-        format!("#/lab/{}?design={}&seed=1", Whiteboard::CARD.slug, document::pack(&judged.write()))
+        format!("#/lab/{}?design={}&seed=1", design_catalog::LAB, document::pack(&judged.write()))
     }
 
     /// The link to the report, unless the attempt is too long for one.

@@ -138,7 +138,7 @@ fn briefs_are_written_once_and_keep_their_rules() {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().join("briefs");
     let (args, path) = (["design", "briefs", dir.to_str().unwrap()], dir.join("payments.toml"));
-    let problems = fs::read_dir("../chapters/whiteboard/problems").unwrap().count();
+    let problems = fs::read_dir("../design/design_catalog/problems").unwrap().count();
     assert_eq!(faultline(&args, b"").out.lines().count(), problems);
     let naive = faultline(&["design", "judge", path.to_str().unwrap(), "--json"], b"");
     assert_eq!((naive.code, &naive.json()["foul"]), (Some(1), &Value::Null));

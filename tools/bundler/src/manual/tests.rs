@@ -64,7 +64,8 @@ fn the_search_gets_each_paragraph_and_row_as_a_line() {
 fn each_released_address_has_its_page() {
     let site = tempfile::tempdir().unwrap();
     write_all(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."), site.path()).unwrap();
-    for address in include_str!("../../../../crates/server/tests/released/a8caf2b8/manual.txt").lines()
+    for address in
+        include_str!("../../../../crates/server/tests/released/a8caf2b8/manual.txt").lines()
     {
         assert!(site.path().join(address).exists(), "{address}");
     }

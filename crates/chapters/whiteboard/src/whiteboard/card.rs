@@ -1,9 +1,10 @@
 //! What the lab declares to the kit: card, presets, coverage and view.
 
-use super::model::{Knobs, Whiteboard, examples};
+use super::model::{Knobs, Whiteboard};
 use super::questions::{self, formulas, trials};
 use super::{guide, lesson};
 use design::Kind;
+use design_catalog::{examples, problems};
 use design_sim::causes;
 use design_sim::engine::State;
 use design_sim::model::laws;
@@ -43,7 +44,7 @@ lab_kit::presets! { Knobs::KNOBS;
 
 impl Lab for Whiteboard {
     const CARD: Card = Card {
-        slug: "whiteboard",
+        slug: design_catalog::LAB,
         title: lesson::TITLE,
         question: "Does your own design stay fast, and does its data stay right?",
         chapter: crate::TITLE,
@@ -76,7 +77,7 @@ impl Lab for Whiteboard {
         &[("fault-at", "faults as in the design")];
     const GUIDE: Guide = guide::GUIDE;
     const PRACTICE: Practice = guide::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = guide::ANSWERS;
+    const ANSWERS: &'static [(&'static str, &'static str)] = problems::ANSWERS;
     const SCENARIO: Scenario = guide::SCENARIO;
     const PLAY: Play = guide::PLAY;
     const QUESTIONS: Questions = questions::QUESTIONS;

@@ -1,14 +1,14 @@
 //! What `faultline design` needs of the lab, as plain data.
 
-use super::briefs;
 use super::internal::judge_watched;
 use design::Design;
+use design_catalog::problems;
 
 pub use design_sim::{FlowReport, GoalReport, Report};
 
 /// The key and the starting file of each brief.
 pub fn briefs() -> Vec<(&'static str, &'static str)> {
-    briefs::ALL.iter().map(|brief| (brief.key, brief.text)).collect()
+    problems::ALL.iter().map(|brief| (brief.key, brief.text)).collect()
 }
 
 /// Whether the text of a design has clients.

@@ -1,14 +1,12 @@
-//! Story, things to try and challenges. `build.rs` writes the challenges from the folder `problems`.
+//! Story, things to try and challenges. The challenges are the design problems of `design_catalog`.
 
 use super::lesson;
+use design_catalog::problems::{CHALLENGES, TITLES};
 use design_sim::model::laws::{ATOMIC, DELIVERED, FRESH, GOALS, ISOLATED, KEPT, ONCE, OWN};
 use lab_kit::guide::Evidence::{Counted, Marked};
 use lab_kit::guide::Go::{Clock, Do, From, Judged, Reaches, Rest, Said, Skip, Touch};
-use lab_kit::guide::Goal::AtLeast;
 use lab_kit::guide::Look::{Law, Stage, Topic};
-use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Look, Play, Practice, Scenario, Shield, Stop, Task, Work,
-};
+use lab_kit::guide::{Gesture, Guide, Look, Play, Practice, Scenario, Shield, Stop, Work};
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("db"),
@@ -92,12 +90,8 @@ pub const TRIES: &[Stop] = &[
 
 pub const PRACTICE: Practice = Practice::new(
     &["An asynchronous replica", "A hot key", "A blind retry", "One lock in a real program"],
-    include!(concat!(env!("OUT_DIR"), "/titles.rs")),
+    TITLES,
 );
-
-const CHALLENGES: &[Challenge] = include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
-
-pub const ANSWERS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/answers.rs"));
 
 pub const SCENARIO: Scenario =
     Scenario::new("load fault-at traffic example", &[Work::Count("answered")]);

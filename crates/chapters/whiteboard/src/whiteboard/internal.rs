@@ -1,8 +1,6 @@
 //! What our own crates need beside [`super::command`]. No release covers it.
 
-pub use super::briefs::judge::{begin, link_to, rules};
-pub use super::model::examples::Example;
-pub use super::templates::TEMPLATES;
+pub use super::briefs::judge::{begin, link_to};
 
 use design_sim::Report;
 use design_sim::verdict::Watcher;

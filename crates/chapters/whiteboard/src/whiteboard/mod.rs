@@ -2,7 +2,7 @@
 //!
 //! This is the lab. `crates/design` has the file, the engine, the picture and the editor.
 
-pub mod briefs;
+mod briefs;
 mod card;
 #[cfg(feature = "view")]
 mod column;
@@ -11,10 +11,7 @@ mod guide;
 #[doc(hidden)]
 pub mod internal;
 mod model;
-#[doc(hidden)]
-pub mod problems;
 mod questions;
-mod templates;
 #[cfg(feature = "view")]
 mod workspace;
 

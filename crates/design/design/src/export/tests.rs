@@ -25,7 +25,7 @@ end.subgraph = ["read click from __o__"]
 #[test]
 fn the_example_has_a_node_for_each_flow_and_part_and_an_arrow_for_each_pair() {
     let design =
-        Design::read(include_str!("../../../../chapters/whiteboard/designs/example.toml")).unwrap();
+        Design::read(include_str!("../../../design_catalog/designs/example.toml")).unwrap();
     let expected = r#"flowchart LR
   flow0(["open<br>1,000/s"])
   flow1(["create<br>10/s"])

@@ -25,7 +25,7 @@ const NETWORK: [&str; 4] = ["Connections", "Bytes", "Regions", "Crawls"];
 
 macro_rules! systems {
     ($($name:literal),+) => {
-        &[$(include_str!(concat!("../../../../chapters/whiteboard/designs/systems/", $name, ".toml"))),+]
+        &[$(include_str!(concat!("../../../design_catalog/designs/systems/", $name, ".toml"))),+]
     };
 }
 

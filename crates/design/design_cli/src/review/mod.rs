@@ -13,8 +13,8 @@ use command_kit::links::with_base;
 use command_kit::misplaced::{Input, with_hint};
 use command_kit::output::{bad_input, note, printable};
 use command_kit::text_file::TextFile;
+use design_catalog::problems::rules;
 use design_review::{COMMENT_MAX, Earlier, Fixed, Report, Scope};
-use labs_whiteboard::internal::rules;
 use serde_json::json;
 
 use crate::batch::{self, Format, Outcome, Unusable};

@@ -4,14 +4,14 @@ use crate::problem::Problem;
 use std::fs;
 use std::rc::Rc;
 
-const CHAPTER: &str = "../../chapters/whiteboard";
+const CATALOG: &str = "../design_catalog";
 
 fn file(folder: &str, name: &str) -> String {
-    fs::read_to_string(format!("{CHAPTER}/{folder}/{name}.toml")).unwrap()
+    fs::read_to_string(format!("{CATALOG}/{folder}/{name}.toml")).unwrap()
 }
 
 pub fn keys(folder: &str) -> Vec<String> {
-    let files = fs::read_dir(format!("{CHAPTER}/{folder}")).unwrap().flatten();
+    let files = fs::read_dir(format!("{CATALOG}/{folder}")).unwrap().flatten();
     let mut keys = Vec::from_iter(
         files.filter_map(|file| Some(file.file_name().to_str()?.strip_suffix(".toml")?.to_owned())),
     );

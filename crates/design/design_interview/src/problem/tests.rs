@@ -2,8 +2,7 @@
 
 use super::*;
 
-const SHORT_LINKS: &str =
-    include_str!("../../../../chapters/whiteboard/interviews/short-links.toml");
+const SHORT_LINKS: &str = include_str!("../../../design_catalog/interviews/short-links.toml");
 
 #[test]
 fn each_shipped_problem_has_choices_to_make_and_short_sentences() {

@@ -3,13 +3,13 @@
 /// The file of a design that the lab ships, or the naive design of one of its problems.
 macro_rules! shipped {
     ($name:literal naive) => {
-        include_str!(concat!("../../../../chapters/whiteboard/problems/", $name, ".toml"))
+        include_str!(concat!("../../../design_catalog/problems/", $name, ".toml"))
             .split_once("\n[challenge]")
             .unwrap()
             .0
     };
     ($name:literal) => {
-        include_str!(concat!("../../../../chapters/whiteboard/designs/", $name, ".toml"))
+        include_str!(concat!("../../../design_catalog/designs/", $name, ".toml"))
     };
 }
 

@@ -3,11 +3,11 @@
 use super::*;
 use crate::gestures::hints::{gesture, hint};
 use crate::gestures::{Choices, Target};
+use design_catalog::interviews;
 use design_interview::attempt::Attempt;
 use design_interview::deep_dive::{grade_now, total};
 use design_interview::problem::Problem;
 use design_interview::task::{bare, first_design, foul, gaps, rules, start};
-use labs_whiteboard::problems;
 
 impl User {
     fn candidate(given: &Design) -> User {
@@ -16,7 +16,7 @@ impl User {
 
     /// A candidate who has followed all hints.
     pub fn hinted(key: &str) -> User {
-        let given = briefs::design(key).unwrap();
+        let given = problems::design(key).unwrap();
         let mut user = User::candidate(&given);
         user.follow_hints(&given);
         user
@@ -44,12 +44,12 @@ impl User {
 }
 
 fn problems() -> impl Iterator<Item = Design> {
-    let challenges = briefs::ALL.iter().map(|brief| briefs::design(brief.key).unwrap());
-    challenges.chain(problems::LIST.iter().map(|listed| interview(listed.key).design))
+    let challenges = problems::ALL.iter().map(|brief| problems::design(brief.key).unwrap());
+    challenges.chain(interviews::LIST.iter().map(|listed| interview(listed.key).design))
 }
 
 fn interview(key: &str) -> Problem {
-    problems::read(key, &Attempt::default()).unwrap()
+    interviews::read(key, &Attempt::default()).unwrap()
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn the_hints_lead_on_whichever_components_come_first() {
 
 #[test]
 fn a_drop_offers_what_the_flows_lack_before_all_else() {
-    let mut user = User::candidate(&briefs::design("short-links").unwrap());
+    let mut user = User::candidate(&problems::design("short-links").unwrap());
     user.put(Held::New(Kind::LoadBalancer), "open", "Send open and create through lb");
     let choices = user.choices(Held::New(Kind::Store), "api");
     let usual = &choices.all[..choices.all.len() - choices.rare];
@@ -111,7 +111,7 @@ fn a_drop_offers_what_the_flows_lack_before_all_else() {
 
 #[test]
 fn two_calls_share_a_worker_but_not_a_write_to_a_third_party() {
-    let given = briefs::design("webhooks").unwrap();
+    let given = problems::design("webhooks").unwrap();
     let mut user = User::candidate(&given);
     user.put(Held::New(Kind::Service), "emit", "Send emit and").add(Kind::Queue, "new worker");
     user.take_first(user.held("api"), &user.target("jobs"));
@@ -125,7 +125,7 @@ fn two_calls_share_a_worker_but_not_a_write_to_a_third_party() {
 
 #[test]
 fn a_third_party_api_comes_from_the_palette_as_the_task_has_it_and_stays() {
-    let given = briefs::design("payments").unwrap();
+    let given = problems::design("payments").unwrap();
     let mut user = User::candidate(&given);
     assert_eq!(user.follow_hints(&given)[1], "Drag “Third-party API” from “More” onto api.");
     assert_eq!(user.board.design.part("bank"), given.part("bank"));

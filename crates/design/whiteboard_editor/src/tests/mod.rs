@@ -18,12 +18,12 @@ use super::wording::sentence;
 use design::edit::task::empty_board;
 use design::edit::{Edit, Spot, Thing};
 use design::{Design, Kind};
+use design_catalog::problems;
 use design_sim::verdict::task;
 use kernel::rng::{below, keyed};
-use labs_whiteboard::whiteboard::briefs;
 use std::rc::Rc;
 
-const EXAMPLE: &str = include_str!("../../../../chapters/whiteboard/designs/example.toml");
+const EXAMPLE: &str = include_str!("../../../design_catalog/designs/example.toml");
 
 struct User {
     board: Board,
@@ -41,7 +41,7 @@ impl User {
     }
 
     fn brief(key: &str) -> User {
-        User::new(briefs::design(key).unwrap(), briefs::design(key).ok())
+        User::new(problems::design(key).unwrap(), problems::design(key).ok())
     }
 
     fn apply(&mut self, edit: &Edit) -> &mut User {
@@ -367,13 +367,14 @@ fn press_any(user: &mut User, draw: &mut dyn FnMut(usize) -> usize) {
 #[test]
 fn random_presses_keep_a_design_valid_and_a_task_without_a_foul() {
     let mut kinds = Vec::new();
-    for seed in 0..4 * briefs::ALL.len() {
+    for seed in 0..4 * problems::ALL.len() {
         let mut user = match seed % 4 {
             0 => User::new(Design::default(), None),
             1 => User::example(),
-            2 => User::brief(briefs::ALL[seed / 4 % briefs::ALL.len()].key),
+            2 => User::brief(problems::ALL[seed / 4 % problems::ALL.len()].key),
             _ => {
-                let task = briefs::design(briefs::ALL[seed / 4 % briefs::ALL.len()].key).unwrap();
+                let task =
+                    problems::design(problems::ALL[seed / 4 % problems::ALL.len()].key).unwrap();
                 User::new(empty_board(&task), Some(task))
             }
         };

@@ -6,7 +6,7 @@ use design::edit::task::empty_board;
 impl User {
     /// A user at the start of a brief, and one who has taken each offered change from its empty board.
     fn at_both_starts(key: &str) -> [User; 2] {
-        let task = briefs::design(key).unwrap();
+        let task = problems::design(key).unwrap();
         [User::brief(key), User::led(empty_board(&task), Some(task))]
     }
 
@@ -121,12 +121,12 @@ fn a_setting_appears_when_it_matters() {
 
 #[test]
 fn what_names_a_region_or_an_inbox_is_mended() {
-    let mut user = User::new(briefs::design("two-regions").unwrap(), None);
+    let mut user = User::new(problems::design("two-regions").unwrap(), None);
     user.enter("Region 2", "india").unwrap().has("partition india").has("region = \"india\"");
     user.part("db").press("Home regions").show("save").choose("Regions", "Remove india");
     assert!(user.board.design.run.regions.is_empty());
 
-    let mut user = User::new(briefs::design("chat").unwrap(), None);
+    let mut user = User::new(problems::design("chat").unwrap(), None);
     user.show("join").open(Menu::Add).choose("Here", "Let the client poll");
     user.open(Menu::Panel(Thing::Data(0))).enter("Name", "mail").unwrap();
     user.has("receives = \"mail\"").has("push mail").press("Remove mail");
@@ -163,7 +163,7 @@ fn the_menus_reach_the_answers_of_textbooks() {
 
 #[test]
 fn a_need_follows_its_data_and_goes_with_its_promise() {
-    let mut user = User::new(briefs::design("rides").unwrap(), None);
+    let mut user = User::new(problems::design("rides").unwrap(), None);
     user.open(Menu::Panel(Thing::Data(0))).enter("Name", "area").unwrap().has("read area before");
     user.open(Menu::Panel(Thing::Flow(1))).press("Must read area");
     assert!(user.board.design.flows[1].needs.is_empty());

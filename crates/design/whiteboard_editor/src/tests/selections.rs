@@ -101,7 +101,7 @@ fn new_things_get_free_room_in_sight_and_old_ones_stay() {
 }
 
 fn examples() -> Vec<Design> {
-    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../../chapters/whiteboard/designs/");
+    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../design_catalog/designs/");
     let folders =
         ["", "solutions", "systems"].map(|it| std::fs::read_dir([root, it].concat()).unwrap());
     let mut files = Vec::from_iter(folders.into_iter().flatten().map(|it| it.unwrap().path()));

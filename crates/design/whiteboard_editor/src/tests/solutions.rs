@@ -177,12 +177,12 @@ impl User {
 #[test]
 fn gestures_and_menus_reach_each_solution_from_the_clients() {
     let (mut drawn, mut unscripted) = (0, Vec::new());
-    for entry in std::fs::read_dir("../../chapters/whiteboard/designs/solutions").unwrap() {
+    for entry in std::fs::read_dir("../design_catalog/designs/solutions").unwrap() {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_string_lossy();
         let solution = Design::read(&std::fs::read_to_string(&path).unwrap()).unwrap();
         let key = solution.brief.as_deref().unwrap();
-        let (mut user, given) = (User::hinted(key), briefs::design(key).unwrap());
+        let (mut user, given) = (User::hinted(key), problems::design(key).unwrap());
         if Walk::of(&draw(&mut user, &name).board.design).steps == Walk::of(&solution).steps {
             user.copy_figures(&solution);
             drawn += 1;

@@ -43,7 +43,7 @@ fn each_addition_has_its_arrows() {
     }
     assert!(has(&food(OUTBOX, &[]), "db > events") && !has(&food(OUTBOX, &[]), "orders > events"));
     assert!(has(&food(FALLBACK, &[]), "orders > notify"));
-    let zones = include_str!("../../../../chapters/whiteboard/designs/systems/zones.toml");
+    let zones = include_str!("../../../design_catalog/designs/systems/zones.toml");
     assert!(["a", "b", "c"].iter().all(|zone| has(zones, &format!("pay a > lb {zone}"))));
 }
 

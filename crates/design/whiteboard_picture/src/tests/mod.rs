@@ -10,13 +10,13 @@ use super::headline::Headline;
 use super::hops::Failovers;
 use super::layout::{Area, Layout, Sheet};
 use super::rows::{Row, STEP, manual_traces, rows};
+use design_catalog::examples::Example;
 use design_sim::engine::{Engine, State};
 use design_sim::plan::Plan;
 use design_sim::simulation::Simulation;
 use design_sim::system::events::End;
 use kernel::{Tone, rng};
 use lab_kit::testing::Driver;
-use labs_whiteboard::internal::Example;
 use labs_whiteboard::whiteboard::Whiteboard;
 
 const LAB: Driver<Whiteboard> = Driver::NEW;
@@ -160,7 +160,7 @@ fn guilty_rows(example: Example, slices: usize, room: usize) -> (Vec<Row>, usize
 }
 
 fn shipped() -> Vec<String> {
-    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../../chapters/whiteboard/designs");
+    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../design_catalog/designs");
     let folders = ["solutions", "textbook", "systems"].map(|folder| format!("{root}/{folder}"));
     let files = folders.iter().flat_map(|folder| std::fs::read_dir(folder).unwrap());
     let mut files: Vec<_> = files
@@ -249,8 +249,7 @@ fn a_gateway_has_a_line_to_its_users() {
 
 #[test]
 fn direct_bytes_pass_the_service_by() {
-    let model =
-        model(include_str!("../../../../chapters/whiteboard/designs/solutions/video-direct.toml"));
+    let model = model(include_str!("../../../design_catalog/designs/solutions/video-direct.toml"));
     let (plan, state) = (&model.plan, run(&model, 5_000));
     let Layout { nodes, arrows, .. } = Layout::new(plan, WIDE, &[], &[]);
     let uploads =
@@ -340,7 +339,7 @@ fn fifty_calls_fold_to_one_row_and_the_slowest() {
 
 #[test]
 fn a_failover_stands_after_the_write_that_it_undid() {
-    let model = model(include_str!("../../../../chapters/whiteboard/designs/likes-async.toml"));
+    let model = model(include_str!("../../../design_catalog/designs/likes-async.toml"));
     let guilt = Headline::of(&model, &run(&model, 5_000), None).guilt.expect("a like is lost");
     let (rows, _) = rows(&model, &guilt.traces, guilt.op, 20);
     let write = rows.iter().find(|row| row.note == "written").expect("a write");
@@ -384,8 +383,7 @@ fn a_call_that_a_partition_has_lost_says_so() {
 
 #[test]
 fn a_store_that_batches_keep_busy_raises_no_alarm() {
-    let model =
-        model(include_str!("../../../../chapters/whiteboard/designs/solutions/rides-batch.toml"));
+    let model = model(include_str!("../../../design_catalog/designs/solutions/rides-batch.toml"));
     let state = run(&model, 300);
     assert!(state.gauges.0.bottleneck.is_some_and(|it| it.is_overloaded()));
     assert_eq!(Headline::of(&model, &state, None).text, "Every SLO is met so far");

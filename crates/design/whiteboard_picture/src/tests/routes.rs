@@ -5,9 +5,9 @@ use crate::graph::Thing;
 use crate::layout::{Area, Layout, Point, Sheet};
 use crate::places;
 use design::Note;
+use design_catalog::examples::Example;
 use design_sim::simulation::Simulation;
 use kernel::rng;
-use labs_whiteboard::internal::Example;
 use labs_whiteboard::whiteboard::Whiteboard;
 
 /// Places for all things. They are close together, and none covers another.

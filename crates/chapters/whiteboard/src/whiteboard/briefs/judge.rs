@@ -2,6 +2,7 @@
 
 use crate::whiteboard::model::{self, Knobs, Traffic, Whiteboard};
 use design::Design;
+use design_catalog::problems;
 use design_sim::goals::Line;
 use design_sim::simulation::Simulation;
 use design_sim::verdict::{Counterexample, Judge, SEEDS, Searched, Verdict};
@@ -21,13 +22,8 @@ pub fn board(machine: &dyn Machine) -> Option<&Whiteboard> {
 /// Begins to judge a text as it is written: under a task, or else under the brief that it names.
 pub fn begin(text: &str, task: Option<&Design>) -> Result<Judge, String> {
     let model = Simulation::of_design(text, model::read(text)?, false, 1.0, None)?;
-    let brief = model.design.brief.as_deref().map(super::design).transpose()?;
+    let brief = model.design.brief.as_deref().map(problems::design).transpose()?;
     Ok(Judge::new(model, task.or(brief.as_ref())))
-}
-
-/// The brief that a design names, for its review.
-pub fn rules(design: &Design) -> Option<Design> {
-    super::design(design.brief.as_ref()?).ok()
 }
 
 /// Begins to judge the design of a solution under the rules of a task's start.

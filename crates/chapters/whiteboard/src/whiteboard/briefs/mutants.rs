@@ -19,7 +19,9 @@ fn mutants() -> Vec<(String, Design)> {
 
 /// The patterns of the mutants that are still right.
 fn patterns() -> impl Iterator<Item = &'static str> {
-    mutants::patterns(include_str!("../../../designs/right-mutants.txt"))
+    mutants::patterns(include_str!(
+        "../../../../../design/design_catalog/designs/right-mutants.txt"
+    ))
 }
 
 #[test]

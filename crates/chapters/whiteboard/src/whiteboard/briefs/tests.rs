@@ -1,10 +1,11 @@
 //! Each brief's trap fails, its two solutions pass, and no cheat wins.
 
-use super::{ALL, Brief};
-use crate::whiteboard::model::examples::Example;
-use crate::whiteboard::{Whiteboard, problems};
+use crate::whiteboard::Whiteboard;
 use design::edit::task::empty_board;
 use design::{Design, syntax};
+use design_catalog::examples::Example;
+use design_catalog::interviews;
+use design_catalog::problems::{ALL, Brief};
 use design_interview::attempt::Attempt;
 use design_sim::engine::{Engine, State};
 use design_sim::goals::{self, Goal};
@@ -12,6 +13,8 @@ use design_sim::simulation::Simulation;
 use design_sim::verdict::{Searched, Verdict, task};
 use kernel::{World, link};
 use lab_kit::Entry;
+
+const CATALOG: &str = "../../design/design_catalog";
 
 /// The slices of a run between two looks at its goals.
 const SLICES: u32 = 50;
@@ -83,7 +86,7 @@ pub(super) fn passes(text: &str) -> bool {
 
 /// The name and the text of each design in a folder.
 pub(super) fn files(folder: &str) -> Vec<(String, String)> {
-    let entries = std::fs::read_dir(format!("designs/{folder}")).unwrap();
+    let entries = std::fs::read_dir(format!("{CATALOG}/designs/{folder}")).unwrap();
     let file = |path: std::path::PathBuf| {
         (path.file_stem().unwrap().display().to_string(), std::fs::read_to_string(&path).unwrap())
     };
@@ -107,7 +110,7 @@ fn texts(list: syntax::Entry<'_>) -> Vec<&str> {
 
 /// Runs a check on a naive design and the table `test` of its file.
 fn with_test_table(key: &str, check: fn(&str, syntax::Entry<'_>)) {
-    let file = std::fs::read_to_string(format!("problems/{key}.toml")).unwrap();
+    let file = std::fs::read_to_string(format!("{CATALOG}/problems/{key}.toml")).unwrap();
     let root = syntax::parse(&file).unwrap();
     check(brief(key).text, field(syntax::Entry::root(&file, &root), "test"));
 }
@@ -133,7 +136,7 @@ macro_rules! brief {
     };
 }
 
-include!(concat!(env!("OUT_DIR"), "/tests.rs"));
+design_catalog::for_each_problem!(brief);
 
 fn assert_trap_fails(naive: &str, test: syntax::Entry<'_>) {
     let verdict = super::judge::begin(naive, None).unwrap().finish();
@@ -178,8 +181,8 @@ fn assert_cheats_fail(naive: &str, test: syntax::Entry<'_>) {
 fn an_attempt_of_format_1_keeps_the_design_of_its_challenge() {
     let old = Attempt::read(r#"{"format":1}"#).unwrap();
     for brief in &ALL[..12] {
-        assert_eq!(problems::read(brief.key, &old).unwrap().design, design(brief.text));
-        assert!(problems::read(brief.key, &Attempt::default()).unwrap().rubric.is_some());
+        assert_eq!(interviews::read(brief.key, &old).unwrap().design, design(brief.text));
+        assert!(interviews::read(brief.key, &Attempt::default()).unwrap().rubric.is_some());
     }
 }
 
@@ -242,7 +245,7 @@ fn the_worked_examples_meet_their_goals_and_fail_as_they_say() {
 
 #[test]
 fn the_example_meets_its_goals() {
-    let verdict = judge(include_str!("../../../designs/example.toml"));
+    let verdict = judge(include_str!("../../../../../design/design_catalog/designs/example.toml"));
     assert!(verdict.is_met() && verdict.lines.len() == 6, "{:?}", verdict.why);
 }
 
@@ -258,7 +261,7 @@ fn an_empty_board_keeps_the_rules_and_answers_nothing() {
 
 #[test]
 fn any_design_is_a_task_whose_faults_and_steps_cannot_be_dodged() {
-    let example = include_str!("../../../designs/example.toml");
+    let example = include_str!("../../../../../design/design_catalog/designs/example.toml");
     let foul = |task: &str, solution: &str| {
         task::foul(&design(solution), &design(task)).unwrap_or_default()
     };

@@ -4,10 +4,10 @@ use super::estimate::Estimate;
 use super::standing::{Standing, in_words, standing};
 use super::tools::Tools;
 use crate::whiteboard::briefs::judge;
-use crate::whiteboard::briefs::{self, Brief};
 use crate::whiteboard::column::agreement::Observed;
 use design::edit::Edit;
 use design::{Design, Fault};
+use design_catalog::problems::{self, Brief};
 use design_sim::goals::Line;
 use design_sim::verdict::{Judge, SEEDS, Verdict};
 use gloo::timers::callback::Timeout;
@@ -372,7 +372,7 @@ impl Column {
 /// The brief that the task names, or else the design.
 fn brief_of(props: &ColumnProps) -> Option<&'static Brief> {
     let key = props.task.as_ref().map_or(&props.design, |it| &it.0).brief.as_deref()?;
-    briefs::ALL.iter().find(|brief| brief.key.eq_ignore_ascii_case(key))
+    problems::ALL.iter().find(|brief| brief.key.eq_ignore_ascii_case(key))
 }
 
 fn wake(ctx: &Context<Column>) -> Timeout {

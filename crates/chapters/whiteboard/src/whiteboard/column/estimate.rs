@@ -1,7 +1,7 @@
 //! The lesson of a brief: its estimate on paper, the same numbers in a run, and the labs that explain its parts.
 
 use super::component::SLICE_MS;
-use crate::whiteboard::briefs::Brief;
+use design_catalog::problems::Brief;
 use design_sim::engine::{Engine, State};
 use design_sim::simulation::Simulation;
 use design_sim::verdict::SEEDS;

@@ -1,15 +1,14 @@
 //! The model: the simulation of a design, and the few knobs that change its run without an edit.
 
-pub mod examples;
 #[cfg(test)]
 mod tests;
 
 use design::Design;
+use design_catalog::examples::Example;
 use design_sim::engine::State;
 use design_sim::model::{Simulated, laws, metrics};
 use design_sim::simulation::Simulation;
 use design_sim::system::events::{Action, Event, Fact};
-use examples::Example;
 use kernel::Range::{Linear, Log};
 use kernel::{Allowance, Budget, Class, Cx, Figure, Law, Metric, Model, Said, Search, Span};
 use std::ops::Deref;

@@ -1,7 +1,7 @@
 //! Runs in which a user acts. A link carries the fingerprint of its state, so the shipped designs must keep theirs.
 
-use super::examples::Example;
 use super::{Knobs, Traffic, Whiteboard};
+use design_catalog::examples::Example;
 use design_sim::system::events::Action;
 use kernel::{Deed, Fingerprint, Machine, Model, Nature, Run, Span, Time, World, rng};
 

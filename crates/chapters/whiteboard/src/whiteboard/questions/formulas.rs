@@ -4,8 +4,8 @@ use super::operations;
 use crate::whiteboard::lesson::sources::{
     CHE, ERLANG, FORK_JOIN, HOTROD, JACKSON, NAPKIN, OPERATIONAL, PASTA, SHARING, TAIL,
 };
-use crate::whiteboard::model::examples::Example;
 use crate::whiteboard::model::{Knobs, Traffic};
+use design_catalog::examples::Example;
 use kernel::rng;
 use lab_kit::measure::Formula;
 use std::borrow::Cow;

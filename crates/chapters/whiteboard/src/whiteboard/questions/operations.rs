@@ -4,7 +4,7 @@ use super::formulas::as_written;
 use crate::whiteboard::lesson::sources::{
     AUTOSCALER, BREAKER, HOTOS, JITTER, LOCK, OPERATIONAL, OSDI, OVERLOAD, PASTA, PROBES,
 };
-use crate::whiteboard::model::examples::Example;
+use design_catalog::examples::Example;
 use lab_kit::check::{Printed, Trial};
 use lab_kit::measure::Formula;
 

@@ -1,4 +1,4 @@
-//! Makes the lab's tables from `problems`, `interviews` and `designs/examples.txt`, so that a problem needs no code.
+//! Makes the tables from `problems`, `interviews` and `designs/examples.txt`, so that a problem needs no code.
 //!
 //! Each table is a constant of its own, so that a chunk of the page has only the words that it shows.
 
@@ -58,7 +58,9 @@ fn generate() -> Result<()> {
     table("problems", &problems, |problem| &problem.brief)?;
     table("format_1", &problems, |problem| &problem.format_1)?;
     interviews(&problems)?;
-    write("tests", &String::from_iter(problems.iter().map(|problem| problem.test.as_str())))?;
+    let tests = String::from_iter(problems.iter().map(|problem| problem.test.as_str()));
+    let rule = format!("($tests:ident) => {{ {tests} }};");
+    write("tests", &format!("#[macro_export] macro_rules! for_each_problem {{ {rule} }}"))?;
     problems.sort_by_key(|problem| problem.rank);
     table("titles", &problems, |problem| &problem.title)?;
     table("challenges", &problems, |problem| &problem.challenge)?;
@@ -190,7 +192,7 @@ fn problem(key: &str, file: &str) -> Result<(Example, Problem)> {
         answer,
         key: key.to_owned(),
         format_1: format_1(key, shipped)?,
-        test: format!("brief!({}, {key:?});\n", key.replace('-', "_")),
+        test: format!("$tests!({}, {key:?});\n", key.replace('-', "_")),
     };
     Ok((example, problem))
 }

@@ -2,7 +2,7 @@
 
 macro_rules! system {
     ($name:literal) => {
-        include_str!(concat!("../../designs/systems/", $name, ".toml"))
+        include_str!(concat!("../designs/systems/", $name, ".toml"))
     };
 }
 

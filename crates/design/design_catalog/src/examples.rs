@@ -1,4 +1,4 @@
-//! The designs that ship with the lab. Links name them by their keys, so their runs never change.
+//! The designs that ship with the whiteboard's lab. Links name them by their keys, so their runs never change.
 //!
 //! `build.rs` writes the enum `Example`, its `WORDS` and its `TEXTS` from `designs/examples.txt` and `problems`.
 
