@@ -12,8 +12,8 @@ const DEFAULT_PORT: &str = ":11211";
 pub fn notes(kind: Kind, members: &Members) -> Vec<&'static str> {
     if kind != Kind::Ketama {
         return vec![
-            "Each key is hashed as text with XXH3, also a number. A library that takes a number as it is, or that \
-             has another hash function, places the same keys differently.",
+            "XXH3 hashes each key as text, even if the key is a number. A library that takes a number as it is, or \
+             that has another hash function, places the same keys differently.",
         ];
     }
     let mut notes = Vec::new();
