@@ -100,6 +100,9 @@ jobs:
           tar --extract --file "$small.tar.gz"
           "$small/faultline-design" --version
           "$small/faultline-design" problems designs
+          companion="faultline-companion-${name#faultline-}"
+          tar --extract --file "$companion.tar.gz"
+          "$companion/faultline-companion" --version
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: labs

@@ -2,8 +2,10 @@
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
+import { readdirSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { after, test } from "node:test";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 
 import { WITH_WORKER, launch, open, started } from "../e2e/support/chromium.mjs";
@@ -55,6 +57,23 @@ test("the page plays a lab, its chat is there, and it ends when it is told to", 
   child.kill("SIGTERM");
   // Windows has no signals, and Node ends the process by force.
   assert.deepEqual(await once(child, "exit"), process.platform === "win32" ? [null, "SIGTERM"] : [0, null]);
+});
+
+// `cargo run` first builds a page with few labs, and no other build may turn out that way.
+test("the program and its site have every lab of the sources", async (t) => {
+  const chapters = fileURLToPath(new URL("../../crates/chapters", import.meta.url));
+  const cards = readdirSync(chapters, { recursive: true }).map((file) => /^\w+.src.(\w+).card\.rs$/.exec(file));
+  const slugs = cards.filter(Boolean).map(([, folder]) => folder.replaceAll("_", "-")).sort();
+  assert.ok(slugs.length >= 39, slugs.join());
+  assert.deepEqual(JSON.parse(await run("labs", "--json")).map(({ slug }) => slug).sort(), slugs);
+  const { url } = await serve();
+  const browser = await launch();
+  t.after(() => browser.close());
+  const { page } = await open(browser, WITH_WORKER);
+  await page.goto(url);
+  await started(page);
+  const links = await page.locator(".chapters a.card").evaluateAll((all) => all.map((card) => card.hash));
+  assert.deepEqual(links.map((link) => link.replace("#/lab/", "")).sort(), slugs);
 });
 
 test("a property is checked, and a link is replayed", async () => {

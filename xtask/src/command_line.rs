@@ -27,7 +27,7 @@ cargo xtask fuzz [NAME…]      fuzz all targets or those with NAME, each for --
 cargo xtask optimise          swap the release build into the page that `serve` shows; `serve` runs it
 cargo xtask dev               serve the page on http://127.0.0.1:8080/ and rebuild it on each change
 cargo xtask build             build the site for a web server, into the folder dist
-cargo xtask package           make the archives of a release: both programs, and the site
+cargo xtask package           make the archives of a release: the three programs, and the site
 cargo xtask trunk ARGUMENT…   run Trunk, and install it if needed: `cargo xtask trunk serve`
 cargo xtask wasm-pack ARG…    the same for wasm-pack: `cargo xtask wasm-pack test --headless --chrome`
 cargo xtask size              print how much a first visit loads, and what each lab adds

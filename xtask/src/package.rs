@@ -25,8 +25,9 @@ pub const MANIFEST: &str = "crates/faultline/Cargo.toml";
 pub const PACK: &str = "FAULTLINE_PACK";
 
 /// The programs. Each has a package of its name, and the README of its archive in `xtask/templates`.
-pub const PROGRAMS: [&str; 2] = [FULL, DESIGN];
+pub const PROGRAMS: [&str; 3] = [FULL, COMPANION, DESIGN];
 pub const FULL: &str = "faultline";
+pub const COMPANION: &str = "faultline-companion";
 pub const DESIGN: &str = "faultline-design";
 
 /// What else stands beside a program.
@@ -76,6 +77,7 @@ pub fn package(project: &Project, tools: &Toolbox) -> Result<()> {
     };
     let archived = Installed {
         full: pack_and_unpack(FULL, &full)?,
+        companion: pack_and_unpack(COMPANION, &installed.companion)?,
         design: pack_and_unpack(DESIGN, &installed.design)?,
     };
     must_work("the content of the archives", &archived.test(project, tools, None)?)?;

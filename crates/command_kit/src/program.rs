@@ -3,6 +3,7 @@
 //! Exit codes: 0 is success, and each command says itself what 1 and 2 mean. 64 means that the input cannot be used,
 //! and 70 that something else failed, as in sysexits.h: so neither looks like a verdict.
 
+use std::ffi::OsString;
 use std::fmt::Display;
 use std::process::ExitCode;
 use std::sync::OnceLock;
@@ -30,15 +31,25 @@ impl Program {
     pub const FULL: Program = Program { name: "faultline", design_command: "faultline design" };
     pub const DESIGN: Program =
         Program { name: "faultline-design", design_command: "faultline-design" };
+    pub const COMPANION: Program = Program { name: "faultline-companion", ..Program::FULL };
 
     pub fn running() -> Program {
         RUNNING.get().copied().unwrap_or(Program::FULL)
     }
 
     /// Makes this the running program, and reads its command line.
-    pub fn start<T: FromArgMatches>(self, mut command: Command) -> Result<T, clap::Error> {
+    pub fn start<T: FromArgMatches>(self, command: Command) -> Result<T, clap::Error> {
+        self.start_with(command, std::env::args_os().collect())
+    }
+
+    /// The same with these words as its command line.
+    pub fn start_with<T: FromArgMatches>(
+        self,
+        mut command: Command,
+        words: Vec<OsString>,
+    ) -> Result<T, clap::Error> {
         RUNNING.get_or_init(|| self);
-        let mut matches = command.try_get_matches_from_mut(std::env::args_os())?;
+        let mut matches = command.try_get_matches_from_mut(words)?;
         T::from_arg_matches_mut(&mut matches).map_err(|error| error.format(&mut command))
     }
 }

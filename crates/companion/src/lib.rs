@@ -6,6 +6,8 @@
 mod accept;
 mod app;
 mod chat;
+#[doc(hidden)]
+pub mod command;
 mod demo_origin;
 pub mod edge;
 mod edge_desk;
@@ -14,8 +16,7 @@ mod limits;
 mod metrics;
 mod open;
 mod proxies;
-#[doc(hidden)]
-pub mod serving;
+mod serving;
 mod site;
 mod slow;
 mod socket;
@@ -30,21 +31,18 @@ pub use limits::Limits;
 pub use site::{PackedFile, PackedSite, Pages};
 pub use socket::SocketLimits;
 
-/// The parts with which the command line extends the options of this library. They may change in any release.
+/// What the command `faultline ws` shares with this library. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub use crate::edge::fields::Map;
-    pub use crate::edge::pool::Pool;
-    pub use crate::edge::proxying::Proxying;
     pub use crate::edge::tunnel::is_websocket;
-    pub use crate::limits::time;
-    pub use crate::proxies::{Proxies, Trust};
 }
 
 use std::path::PathBuf;
 
 use tokio::net::TcpListener;
 
+use edge::forwarding::Passed;
 use edge::proxying::Proxying;
 
 /// What to serve, and within which bounds.
@@ -104,5 +102,5 @@ pub async fn run_proxying(
     proxying: Proxying,
     shutdown: impl Future<Output = ()>,
 ) -> Result<(), ServeError> {
-    serving::run(listener, pages, config, proxying, serving::Passed::default(), shutdown).await
+    serving::run(listener, pages, config, proxying, Passed::default(), shutdown).await
 }

@@ -5,11 +5,10 @@ use std::sync::Arc;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
-pub use crate::edge::forwarding::Passed;
-
 use crate::app::Talk;
 use crate::chat::Hub;
 use crate::edge::EdgeServer;
+use crate::edge::forwarding::Passed;
 use crate::edge::proxying::Proxying;
 use crate::edge_desk::Desk;
 use crate::metrics::Metrics;

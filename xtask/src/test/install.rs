@@ -10,7 +10,7 @@ use anyhow::{Result, ensure};
 
 use super::count::Counts;
 use super::{Context, Outcome, browser, cases, count, native};
-use crate::package::{self, DESIGN, FULL};
+use crate::package::{self, COMPANION, DESIGN, FULL};
 use crate::parts::part;
 use crate::project::Project;
 use crate::setup::Toolbox;
@@ -19,25 +19,35 @@ use crate::{run, site};
 /// What a newcomer does with them, by Node and Chromium.
 const TESTS: &str = "tests/installed";
 
-/// Packages that would make the small program wait for all labs, for npm, for the page or for a C compiler.
-const HEAVY_PACKAGES: [&str; 4] = ["labs", "npm_packages", "bundler", "cc"];
+/// The small programs, with the packages that would make them wait: for labs, npm, the page or a C compiler.
+const HEAVY_PACKAGES: [(&str, [&str; 4]); 2] = [
+    (COMPANION, ["lab_kit", "design", "npm_packages", "bundler"]),
+    (DESIGN, ["labs", "npm_packages", "bundler", "cc"]),
+];
 
-/// The files of both programs.
+/// The files of the programs.
 pub struct Installed {
     pub full: PathBuf,
+    pub companion: PathBuf,
     pub design: PathBuf,
 }
 
 impl Installed {
     pub fn in_folder(folder: &Path) -> Installed {
-        Installed { full: executable(folder, FULL), design: executable(folder, DESIGN) }
+        let [full, companion, design] =
+            [FULL, COMPANION, DESIGN].map(|name| executable(folder, name));
+        Installed { full, companion, design }
     }
 
     /// Installs what is committed.
     pub fn from_git(project: &Project, tools: &Toolbox) -> Result<Installed> {
         let install =
             |name| part(&format!("install {name}"), || from_git(project, tools, name, None));
-        Ok(Installed { design: install(DESIGN)?, full: install(FULL)? })
+        Ok(Installed {
+            companion: install(COMPANION)?,
+            design: install(DESIGN)?,
+            full: install(FULL)?,
+        })
     }
 
     /// Runs the tests. A program that has no site inside gets the folder of one.
@@ -60,6 +70,7 @@ impl Installed {
             .env_remove("FAULTLINE_SITE")
             .envs(site.map(|site| ("FAULTLINE_SITE", site)))
             .env("FAULTLINE_PROGRAM", &self.full)
+            .env("FAULTLINE_COMPANION_PROGRAM", &self.companion)
             .env("FAULTLINE_DESIGN_PROGRAM", &self.design)
             .env("CHROMIUM", chromium);
         cases(&mut node, count::in_node_output)
@@ -73,16 +84,18 @@ pub(super) fn install(context: &Context<'_>) -> Result<Outcome> {
 
 pub(super) fn development_builds(context: &Context<'_>) -> Result<Outcome> {
     let Context { project, tools, .. } = context;
-    let mut tree = tools.command("cargo");
-    tree.args(["tree", "--locked", "--prefix", "none", "--manifest-path", package::MANIFEST]);
-    for line in run::read(tree.args(["--package", DESIGN]))?.lines() {
-        let name = line.split(' ').next().unwrap_or_default();
-        ensure!(!HEAVY_PACKAGES.contains(&name), "{DESIGN} must not depend on {name}");
+    for (program, heavy) in HEAVY_PACKAGES {
+        let mut tree = tools.command("cargo");
+        tree.args(["tree", "--locked", "--prefix", "none", "--manifest-path", package::MANIFEST]);
+        for line in run::read(tree.args(["--package", program]))?.lines() {
+            let name = line.split(' ').next().unwrap_or_default();
+            ensure!(!heavy.contains(&name), "{program} must not depend on {name}");
+        }
     }
     browser::released_site(context)?;
     // A program has its site in gzip, and a test asks for the front page in that form.
     site::compress(&project.site().join("index.html"))?;
-    let programs = native::both_programs(context)?;
+    let programs = native::all_programs(context)?;
     Ok(Outcome::Counted(programs.test(project, tools, Some(&project.site()))?))
 }
 

@@ -88,7 +88,7 @@ const LONG_IN_ONE_LAB: [&str; 4] = [
 const NEED_ENGINE: [&str; 5] = ["all", "own_protocol", "own-protocol", "script", "scripts"];
 
 /// The parts of the product by their folders, for the summary. The first that fits counts.
-const PARTS: [(&str, &str); 14] = [
+const PARTS: [(&str, &str); 13] = [
     ("crates/kernel/", "kernel"),
     ("crates/libs/", "libraries"),
     ("crates/text/", "libraries"),
@@ -97,7 +97,6 @@ const PARTS: [(&str, &str); 14] = [
     ("crates/labs/tests/golden", "golden traces"),
     ("crates/lesson_macro/", "the kit, and the tests that every lab must pass"),
     ("crates/lab", "the kit, and the tests that every lab must pass"),
-    ("crates/server/tests/serve/", "companion: site, chat and edge"),
     ("crates/companion/", "companion: site, chat and edge"),
     ("crates/edge_worker/", "companion: site, chat and edge"),
     ("crates/server/", "command line, and released links"),
@@ -138,11 +137,10 @@ pub fn program(mut build: Command, name: &str) -> Command {
     build
 }
 
-/// `faultline` and `faultline-design`. Cargo builds them for the tests that run them.
-pub fn both_programs(context: &Context<'_>) -> Result<Installed> {
-    crate::run::run(
-        models(context, "test").args(["--no-run", "--test", "command", "--test", "program"]),
-    )?;
+/// The development builds of the installed programs. Cargo makes them for the tests that run them.
+pub fn all_programs(context: &Context<'_>) -> Result<Installed> {
+    let tests = ["--no-run", "--test", "command", "--test", "program", "--test", "serve"];
+    crate::run::run(models(context, "test").args(tests))?;
     Ok(Installed::in_folder(&context.project.target.join("debug")))
 }
 

@@ -52,7 +52,8 @@ impl Program {
 
     /// Whether its tests wait for sockets and processes, and have time-outs.
     pub fn waits(&self) -> bool {
-        self.source.starts_with("crates/server/tests/") && self.source.ends_with("/main.rs")
+        ["crates/companion/tests/serve/main.rs", "crates/server/tests/command/main.rs"]
+            .contains(&&*self.source)
     }
 }
 
@@ -129,6 +130,8 @@ fn run_once(
     if program.waits() {
         command = Command::new(&program.path);
         command.arg(format!("--test-threads={}", run::cores() + 2));
+        // A plain `cargo test` ignores those that need a server of others.
+        command.arg("--include-ignored");
     } else {
         // Tests with time-outs run beside these.
         command = project::behind_others(&program.path);

@@ -192,7 +192,7 @@ pub const STAGES: &[Stage] = &[
     Stage {
         name: "installed",
         groups: &[Gate, All],
-        about: "both programs work in an empty folder, and the small one needs no npm",
+        about: "the three programs work in an empty folder, and the small ones need no npm",
         needs: Need::SITE_IN_CHROMIUM,
         run: install::development_builds,
     },

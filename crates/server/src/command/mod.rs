@@ -1,7 +1,6 @@
 //! What `faultline` can do: one file per command.
 
 mod address;
-mod balancing;
 mod cache;
 mod check;
 mod completions;
@@ -25,14 +24,10 @@ mod mcp;
 mod new;
 #[cfg(unix)]
 mod one_seat;
-mod origin;
 #[cfg(feature = "power-cut")]
 mod power_cut;
-mod proxying;
 mod replay;
 mod script;
-mod serve;
-mod signals;
 mod sweep;
 mod temporary;
 mod threads;
@@ -47,6 +42,7 @@ use clap::{CommandFactory, Parser, Subcommand};
 use command_kit::links::BaseUrl;
 use command_kit::program::Program;
 use companion::PackedSite;
+use companion::command::{Origin, Serve, signals};
 
 /// Faultline: a playground for system design, with deterministic simulation and model checking.
 #[derive(Debug, Parser)]
@@ -79,8 +75,8 @@ impl Faultline {
 // The module `help` puts each into a group.
 #[derive(Debug, Subcommand)]
 enum Command {
-    Serve(Box<serve::Serve>),
-    Origin(Box<origin::Origin>),
+    Serve(Box<Serve>),
+    Origin(Box<Origin>),
     Ws(ws::Ws),
     Labs(labs::Labs),
     Replay(replay::Replay),

@@ -18,7 +18,7 @@ mod mcp;
 mod on_call;
 #[cfg(unix)]
 mod one_seat;
-#[path = "../common/port.rs"]
+#[path = "../../../companion/tests/common/port.rs"]
 mod port;
 mod power_cut;
 mod readme;
@@ -27,7 +27,7 @@ mod replay;
 mod review;
 mod scope;
 mod script;
-#[path = "../common/skip.rs"]
+#[path = "../../../companion/tests/common/skip.rs"]
 mod skip;
 mod sweep;
 mod threads;

@@ -85,6 +85,7 @@ impl Judge {
     }
 }
 
+#[cfg(feature = "mcp")]
 pub fn verdict(file: &TextFile, with_orders: bool) -> anyhow::Result<Verdict> {
     watched_verdict(file, with_orders, false)
 }

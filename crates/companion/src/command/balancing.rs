@@ -1,4 +1,4 @@
-//! The options of `faultline serve` for several origins.
+//! The options of `serve` for several origins.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,8 +9,9 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::error::ErrorKind;
 use clap::{Arg, ArgAction, ArgMatches, Args, Error, FromArgMatches, value_parser};
 
-use companion::edge::Address;
-use companion::internal::{Pool, time};
+use crate::edge::Address;
+use crate::edge::pool::Pool;
+use crate::limits::time;
 
 /// Each origin is checked over a connection of its own, and a request may try them all.
 const ORIGINS_MAX: usize = 256;

@@ -3,9 +3,9 @@
 use std::io::Write;
 use std::sync::LazyLock;
 
+use companion::{PackedFile, Pages};
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use server::{PackedFile, Pages};
 
 use super::client::{ask, get};
 use super::fixture::{POLICY, Server};

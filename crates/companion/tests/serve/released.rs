@@ -1,4 +1,4 @@
-//! What released companions have stored opens whole. `tests/released` has a sample of each form, in a folder
+//! What released companions have stored opens whole. `server/tests/released` has a sample of each form, in a folder
 //! named by the commit that wrote it.
 
 use std::fs;
@@ -17,7 +17,7 @@ const ROOMS: [&str; 3] = ["lobby", "kitchen", "日本"];
 const MESSAGES: u64 = 12;
 
 fn sample(file: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/e6e8a32").join(file)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../server/tests/released/e6e8a32").join(file)
 }
 
 /// Joins each room of a companion and looks at all that was said there.
@@ -52,6 +52,7 @@ async fn a_history_in_a_file_opens_whole() {
 }
 
 #[tokio::test]
+#[ignore = "needs redis-server"]
 async fn a_history_in_a_redis_opens_whole() {
     let Some(redis) = Redis::with_snapshot(&sample("chat.rdb")) else { return };
     let folder = Folder::new();

@@ -1,4 +1,4 @@
-//! `faultline serve`.
+//! The command `serve`.
 
 use std::io::IsTerminal;
 use std::net::SocketAddr;
@@ -109,7 +109,7 @@ impl Serve {
         let Self { proxying: ProxyingFlags(proxying, passed), limits, sockets, chat, edge, .. } =
             self;
         let config = Config { site: PathBuf::new(), limits, sockets, chat, edge };
-        companion::serving::run(listener, pages, config, proxying, passed, stop).await?;
+        crate::serving::run(listener, pages, config, proxying, passed, stop).await?;
         Ok(ExitCode::SUCCESS)
     }
 }
@@ -123,8 +123,8 @@ fn pages(asked: Option<PathBuf>, packed: Option<PackedSite>) -> Pages {
         (None, None) => built().map_or_else(
             || {
                 tracing::warn!(
-                    "there is no playground to serve: this program was built without one, and \
-                     {BUILT} has none (name the folder of a built site with --site)"
+                    "there is no playground to serve: this program contains none, and neither does \
+                     {BUILT} (name the folder of a built site with --site)"
                 );
                 Pages::None
             },
@@ -176,7 +176,7 @@ mod tests {
         Serve::from_arg_matches(&command.try_get_matches_from(flags.split_whitespace())?)
     }
 
-    fn read(flags: &str) -> companion::internal::Proxying {
+    fn read(flags: &str) -> crate::edge::proxying::Proxying {
         parse(flags).unwrap().proxying.0
     }
 

@@ -90,16 +90,19 @@ async fn fail_over(leave: impl FnOnce(&Redis, &Redis)) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs redis-server"]
 async fn the_old_primary_becomes_read_only() {
     fail_over(|old, new| _ = old.ask(&format!("REPLICAOF 127.0.0.1 {}", new.address.port()))).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs redis-server"]
 async fn the_old_primary_falls_silent() {
     fail_over(|old, _| old.freeze()).await;
 }
 
 #[tokio::test]
+#[ignore = "needs redis-server"]
 async fn the_login_is_refused_for_a_while() {
     let Some(redis) = Redis::start() else { return };
     redis.ask("ACL SETUSER chat on >first-secret ~* &* +@all");
@@ -115,6 +118,7 @@ async fn the_login_is_refused_for_a_while() {
 }
 
 #[tokio::test]
+#[ignore = "needs redis-server"]
 async fn an_eviction_policy_is_warned_of() {
     let Some(redis) = Redis::start() else { return };
     let folder = Folder::new();
@@ -128,6 +132,7 @@ async fn an_eviction_policy_is_warned_of() {
 }
 
 #[tokio::test]
+#[ignore = "needs redis-server"]
 async fn without_channel_rights_messages_arrive_and_do_not_wait() {
     let Some(redis) = Redis::start() else { return };
     redis.ask("ACL SETUSER chat on >secret ~faultline:chat:* resetchannels +@all -@dangerous");
@@ -147,6 +152,7 @@ async fn without_channel_rights_messages_arrive_and_do_not_wait() {
 /// A limit on the size of files makes writes fail as a full disk does, and needs no root.
 #[cfg(target_os = "linux")]
 #[tokio::test]
+#[ignore = "needs redis-server"]
 async fn the_disk_is_full_for_a_while() {
     let folder = Folder::new();
     let file = folder.site().join("../chat.redb");

@@ -122,6 +122,7 @@ pub fn companion_of(folder: &Folder, url: &str) -> Program {
 }
 
 #[tokio::test]
+#[ignore = "needs redis-server"]
 async fn a_room_is_the_same_at_every_companion() {
     let Some(redis) = Redis::start() else { return };
     let folder = Folder::new();
@@ -149,6 +150,7 @@ async fn a_room_is_the_same_at_every_companion() {
 }
 
 #[tokio::test]
+#[ignore = "needs redis-server"]
 async fn a_killed_companion_leaves_only_keys_of_its_own_that_expire() {
     let Some(redis) = Redis::start() else { return };
     let folder = Folder::new();
@@ -165,6 +167,7 @@ async fn a_killed_companion_leaves_only_keys_of_its_own_that_expire() {
 
 /// Whoever has heard something at one companion may be at another before the news are.
 #[tokio::test]
+#[ignore = "needs redis-server"]
 async fn a_companion_that_knows_less_than_its_guest_catches_up_first() {
     let Some(redis) = Redis::start() else { return };
     let folder = Folder::new();
@@ -183,6 +186,7 @@ async fn a_companion_that_knows_less_than_its_guest_catches_up_first() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs redis-server"]
 async fn a_companion_that_is_killed_loses_nothing_that_was_acknowledged() {
     const KILLS: u64 = 6;
     let Some(redis) = Redis::start() else { return };
@@ -216,6 +220,7 @@ async fn a_companion_that_is_killed_loses_nothing_that_was_acknowledged() {
 }
 
 #[tokio::test]
+#[ignore = "needs redis-server"]
 async fn a_backplane_may_be_away_for_a_while() {
     let Some(mut redis) = Redis::start() else { return };
     let folder = Folder::new();
@@ -242,6 +247,7 @@ async fn a_backplane_may_be_away_for_a_while() {
 }
 
 #[tokio::test]
+#[ignore = "needs redis-server"]
 async fn a_lost_history_is_told_to_those_who_have_heard_it() {
     let Some(redis) = Redis::start() else { return };
     let folder = Folder::new();
@@ -262,12 +268,12 @@ async fn a_lost_history_is_told_to_those_who_have_heard_it() {
 
 /// Two companions under one number would make the same ids.
 #[test]
+#[ignore = "needs redis-server"]
 fn everybody_keeps_their_number_when_the_backplane_has_lost_its_data() {
     let Some(redis) = Redis::start() else { return };
     let client = redis::Client::open(redis.url()).unwrap();
     let mut connection = client.get_connection().unwrap();
-    let script =
-        redis::Script::new(include_str!("../../../companion/src/chat/store/backplane/lease.lua"));
+    let script = redis::Script::new(include_str!("../../src/chat/store/backplane/lease.lua"));
     let mut lease = |holder: &str, number: u64| -> Option<u64> {
         let mut call = script.key("workers");
         call.arg(holder).arg(60_000).arg(1_000).arg(2_000).arg(number).arg(3).arg(3_600);

@@ -15,6 +15,7 @@ use super::program::installed;
 const MANUAL: &str = include_str!("../../../../docs/companion.md");
 
 #[tokio::test]
+#[ignore = "needs nginx"]
 async fn the_page_connects_through_the_documented_proxy_on_any_port() {
     let Some(nginx) = installed("nginx") else { return };
     let server = Server::with_limits(&["--trust-proxy"]).await;

@@ -1,4 +1,4 @@
-//! `faultline origin`.
+//! The command `origin`.
 
 use std::net::SocketAddr;
 use std::process::ExitCode;
@@ -15,7 +15,7 @@ use super::signals;
 ///
 /// The URL of a request sets the headers, the delay and the size of its answer, as in
 /// `/pages/news?cache-control=max-age=5&delay=300ms`. The front page lists all settings.
-/// `faultline serve` uses the same origin for its edge, unless --origin names another one.
+/// The command `serve` uses the same origin for its edge, unless --origin names another one.
 #[derive(Debug, Args)]
 pub struct Origin {
     /// IP address and port to listen on. With port 0, the system picks a free port.

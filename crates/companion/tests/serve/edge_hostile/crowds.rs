@@ -175,6 +175,7 @@ fn faked_clock() -> Option<PathBuf> {
 
 /// The machine's clock is set a day ahead, and then two days back.
 #[tokio::test]
+#[ignore = "needs libfaketime"]
 async fn a_clock_that_jumps_makes_nothing_older_or_younger() {
     let Some(library) = faked_clock() else {
         crate::skip::lacks("libfaketime");

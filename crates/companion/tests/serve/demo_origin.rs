@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use clap::Parser;
-use server::Limits;
+use companion::Limits;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
@@ -18,10 +18,10 @@ struct Flags {
 
 /// An origin that ends with the test's runtime.
 async fn origin() -> SocketAddr {
-    let listener = server::bind(SocketAddr::from(([127, 0, 0, 1], 0))).await.unwrap();
+    let listener = companion::bind(SocketAddr::from(([127, 0, 0, 1], 0))).await.unwrap();
     let address = listener.local_addr().unwrap();
     let limits = Flags::parse_from(["test"]).limits;
-    tokio::spawn(server::demo_origin(listener, limits, std::future::pending()));
+    tokio::spawn(companion::demo_origin(listener, limits, std::future::pending()));
     address
 }
 

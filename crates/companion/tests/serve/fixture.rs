@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use clap::Parser;
-use server::{ChatLimits, Config, EdgeFlags, History, Limits, Pages, SocketLimits};
+use companion::{ChatLimits, Config, EdgeFlags, History, Limits, Pages, SocketLimits};
 use tempfile::TempDir;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
@@ -112,14 +112,16 @@ impl Server {
         let folder = Folder::new();
         let port = Port::reserve();
         let address = port.address;
-        let listener = server::bind(address).await.unwrap();
+        let listener = companion::bind(address).await.unwrap();
         let config = Config { site: folder.site(), limits, sockets, chat, edge };
         let (stop, stopped) = oneshot::channel::<()>();
         let task = tokio::spawn(async move {
             let shutdown = async { stopped.await.unwrap_or_default() };
             match pages {
-                Some(pages) => server::run_with(listener, pages, config, shutdown).await.unwrap(),
-                None => server::run(listener, config, shutdown).await.unwrap(),
+                Some(pages) => {
+                    companion::run_with(listener, pages, config, shutdown).await.unwrap()
+                }
+                None => companion::run(listener, config, shutdown).await.unwrap(),
             }
         });
         Self { address, port, folder, stop, task }

@@ -1,4 +1,4 @@
-//! The options of `faultline serve` for proxies before it and an origin behind it. They extend options of
+//! The options of `serve` for proxies before it and an origin behind it. They extend options of
 //! the library, whose structs callers build field by field, and which therefore get no further field.
 
 use std::time::Duration;
@@ -6,8 +6,10 @@ use std::time::Duration;
 use clap::parser::ValueSource;
 use clap::{Arg, ArgAction, ArgMatches, Args, Command, Error, FromArgMatches};
 
-use companion::internal::{Proxies, Proxying, Trust, time};
-use companion::serving::Passed;
+use crate::edge::forwarding::Passed;
+use crate::edge::proxying::Proxying;
+use crate::limits::time;
+use crate::proxies::{Proxies, Trust};
 
 /// As nginx's `proxy_read_timeout`.
 const PATIENCE: Duration = Duration::from_secs(60);

@@ -8,8 +8,8 @@ use std::process::{Child, ChildStderr, Command, Output, Stdio};
 use super::client::{ask, get};
 use super::fixture::Folder;
 
-fn faultline(arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
+fn companion(arguments: &[&str]) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_faultline-companion"));
     // No test keeps its chat among the data of whoever runs it.
     command.args(arguments).env("FAULTLINE_HISTORY", "memory").stdin(Stdio::null());
     command
@@ -108,7 +108,7 @@ impl Drop for Program {
 
 /// The command that serves a site on a free port.
 pub fn serve(site: &Path, arguments: &[&str]) -> Command {
-    let mut command = faultline(&["serve", "--listen", "127.0.0.1:0", "--site"]);
+    let mut command = companion(&["serve", "--listen", "127.0.0.1:0", "--site"]);
     command.arg(site).args(arguments);
     command
 }
@@ -127,9 +127,25 @@ async fn it_serves_until_a_signal_and_ends_well() {
 }
 
 #[tokio::test]
+async fn without_a_command_it_serves_the_site_in_dist() {
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::create_dir(folder.path().join("dist")).unwrap();
+    std::fs::write(folder.path().join("dist/index.html"), "<p>built").unwrap();
+    for words in [&[][..], &["--log", "info"]] {
+        let mut command = companion(words);
+        command.env("FAULTLINE_LISTEN", "127.0.0.1:0").current_dir(folder.path());
+        let program = Program::start(&mut command);
+        assert_eq!(get(program.address, "/").await.body, b"<p>built", "{words:?}");
+    }
+    let version = companion(&["--version"]).output().unwrap().stdout;
+    assert!(version.starts_with(b"faultline-companion "));
+    assert!(failed(companion(&["srve"]), 64).contains("'serve'"));
+}
+
+#[tokio::test]
 async fn the_environment_sets_what_the_command_line_does_not() {
     let folder = Folder::new();
-    let mut command = faultline(&["serve"]);
+    let mut command = companion(&["serve"]);
     command
         .env("FAULTLINE_LISTEN", "127.0.0.1:0")
         .env("FAULTLINE_SITE", folder.site())
@@ -185,7 +201,7 @@ fn a_missing_site_is_said_with_what_would_be_right() {
 #[tokio::test]
 async fn without_a_site_everything_else_works_and_the_page_says_what_is_missing() {
     let elsewhere = tempfile::tempdir().unwrap();
-    let mut command = faultline(&["serve", "--listen", "127.0.0.1:0"]);
+    let mut command = companion(&["serve", "--listen", "127.0.0.1:0"]);
     let program = Program::start(command.current_dir(elsewhere.path()));
     assert_eq!(get(program.address, "/healthz").await.status, 200);
     let page = get(program.address, "/").await;
@@ -222,7 +238,7 @@ fn a_busy_port_is_said_with_what_would_be_right() {
     let folder = Folder::new();
     let busy = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = busy.local_addr().unwrap().to_string();
-    let mut command = faultline(&["serve", "--listen", &address, "--site"]);
+    let mut command = companion(&["serve", "--listen", &address, "--site"]);
     command.arg(folder.site());
     let message = failed(command, 70);
     assert!(message.contains(&address), "{message}");
@@ -238,7 +254,7 @@ fn a_bad_flag_is_said_with_what_would_be_right() {
         (["--head-bytes-max", "100"], "from 8192 to"),
         (["--log-format", "xml"], "json"),
     ] {
-        let message = failed(faultline(&[&["serve"], &arguments[..]].concat()), 64);
+        let message = failed(companion(&[&["serve"], &arguments[..]].concat()), 64);
         assert!(message.contains(right), "{message}");
     }
 }
