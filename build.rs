@@ -11,18 +11,34 @@ use pulldown_cmark::{Event, HeadingLevel, Parser, Tag, TagEnd};
 
 const CHAPTERS: &str = "crates/chapters";
 
+/// The package in `tests/page`, which has this script too.
+const NATIVE_PAGE: &str = "page";
+
 fn main() -> io::Result<()> {
+    println!("cargo::rustc-check-cfg=cfg(page)");
     let is_wasm = env::var("CARGO_CFG_TARGET_FAMILY").is_ok_and(|family| family == "wasm");
-    if is_wasm && env::var_os("CARGO_FEATURE_SPLIT").is_some() {
+    if env!("CARGO_PKG_NAME") == NATIVE_PAGE {
+        env::set_current_dir("../..")?;
+    } else if !is_wasm {
+        // The launcher needs nothing of this.
+        return watch("build.rs");
+    }
+    println!("cargo::rustc-cfg=page");
+    if env::var_os("CARGO_FEATURE_SPLIT").is_some() {
         println!("cargo::rustc-link-arg-bins=--emit-relocs");
     }
-    println!("cargo::rerun-if-changed=build.rs");
-    println!("cargo::rerun-if-changed={CHAPTERS}");
+    watch(CHAPTERS)?;
     let out = env::var_os("OUT_DIR").expect("cargo names a folder for the output");
     let (cards, lines) = gather()?;
     fs::write(Path::new(&out).join("cards.txt"), cards)?;
     fs::write(Path::new(&out).join("code.rs"), code()?)?;
     fs::write(Path::new(&out).join("lines.txt"), lines)
+}
+
+/// Has this script run again when a path below the workspace root changes.
+fn watch(path: &str) -> io::Result<()> {
+    println!("cargo::rerun-if-changed={}", std::path::absolute(path)?.display());
+    Ok(())
 }
 
 /// The texts that `src/ways/cards.rs` and `src/gallery/lines.rs` read. Their tests compare them with the labs' own
@@ -44,8 +60,7 @@ fn gather() -> io::Result<(String, String)> {
 /// The sections “The code”, as the expression that `src/tabs/code/mod.rs` includes.
 fn code() -> io::Result<String> {
     let read = |path: &str| {
-        println!("cargo::rerun-if-changed={path}");
-        fs::read_to_string(path).map_err(|why| format!("{path}: {why}"))
+        watch(path).and_then(|()| fs::read_to_string(path)).map_err(|why| format!("{path}: {why}"))
     };
     let mut all = Vec::new();
     for (slug, lab) in labs()? {

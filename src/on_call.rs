@@ -1,11 +1,11 @@
 //! The app's side of the page *On call*: its head, its address, a learner's progress, and the way to the whiteboard.
 
+use crate::place::Place;
 use crate::shell::arrival::arrive;
 use crate::shell::masthead::titled;
 use crate::shell::progress::{self, Progress};
 use crate::shell::route::{Route, TASK};
 use crate::shell::{browser, styles};
-use crate::ways::place::Place;
 use kernel::link::document::Document;
 use lab_kit::guide::Assignment;
 use lab_kit::view::lazy::Draw;

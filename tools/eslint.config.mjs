@@ -8,6 +8,8 @@ import globals from "globals";
 const CHUNKS = "tools/splitter/src/loader.js";
 const START = "tools/bundler/src/start.js";
 const LAB_PAGE = "tools/bundler/src/{lab_page,forward}.js";
+// What `cargo run` adds to a page.
+const STEPS = "xtask/start/src/serve/steps.js";
 // What runs in QuickJS: the node's API, and the scripts of the exercises.
 const PRELUDE = "crates/chapters/own_protocol/src/**";
 const SCRIPTS = "{examples,crates/{chapters/own_protocol,server/tests,server/tests/released/*}/scripts}/**";
@@ -17,9 +19,9 @@ export default defineConfig([
   js.configs.recommended,
   { linterOptions: { reportUnusedDisableDirectives: "error", reportUnusedInlineConfigs: "error" } },
   // Tools and tests run in Node, what the site is made of in the browser.
-  { ignores: ["static/**", CHUNKS, START, LAB_PAGE, PRELUDE, SCRIPTS], languageOptions: { globals: globals.node } },
+  { ignores: ["static/**", CHUNKS, START, LAB_PAGE, STEPS, PRELUDE, SCRIPTS], languageOptions: { globals: globals.node } },
   {
-    files: ["static/*", CHUNKS, START, LAB_PAGE],
+    files: ["static/*", CHUNKS, START, LAB_PAGE, STEPS],
     ignores: ["static/coi.js", "static/edge.js", "static/worker.js"],
     languageOptions: { globals: globals.browser },
   },
@@ -31,7 +33,7 @@ export default defineConfig([
   { files: ["static/{loader,register}.js", START], languageOptions: { globals: { faultlineLoading: "readonly" } } },
   {
     // Some of their functions are sent to the page. `open` and `close` are the tests' own.
-    files: ["tests/e2e/**", "tests/installed/**", "tests/trunk/**", "tests/webkit/**"],
+    files: ["tests/e2e/**", "tests/installed/**", "tests/run/**", "tests/trunk/**", "tests/webkit/**"],
     languageOptions: { globals: { ...globals.browser, open: "off", close: "off" } },
   },
   { files: [PRELUDE, SCRIPTS], languageOptions: { sourceType: "script", parserOptions: { ecmaFeatures: { impliedStrict: true } } } },

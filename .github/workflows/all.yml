@@ -36,7 +36,7 @@ jobs:
           - job: native
             stages: compile unit searches loom views examples servers
           - job: page
-            stages: browser firefox pure-wasm trunk
+            stages: browser first-labs firefox pure-wasm run trunk
           - job: site
             stages: size installed e2e webkit
     steps:
@@ -70,7 +70,10 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/setup
+      - run: cargo test
       - run: cargo xtask test
+        env:
+          FAULTLINE_AFTER_CARGO_TEST: "1"
 
   # A release makes its archives in publish.yml. Between releases, this job shows that they can be made.
   package:

@@ -74,7 +74,10 @@ impl Component for Gallery {
             .child(terms)
             .child(numbers)
             .child(html! { <KeepAll /> });
-        let main = tag!(main, class: "gallery", id: "main").child(hero).child(list).child(footer);
+        let main = tag!(main, class: "gallery", id: "main").child(hero).child(list);
+        #[cfg(not(feature = "all-labs"))]
+        let main = main.child(crate::first_labs::more_labs());
+        let main = main.child(footer);
         tag!(div).child(masthead(None, ways_in::secondary())).child(main).into()
     }
 }
@@ -113,9 +116,10 @@ impl Gallery {
                     .children(FEATURED.into_iter().filter_map(labs::listed).map(card)),
             );
         let mut chapters = tag!(div, class: "chapters").child(featured);
-        for level in LEVELS {
-            let others = level.listed().filter(|lab| !FEATURED.contains(&lab.card.slug));
-            let cards = tag!(div, class: "cards").children(others.map(card));
+        let others =
+            |level: &Level| level.listed().filter(|lab| !FEATURED.contains(&lab.card.slug));
+        for level in LEVELS.iter().filter(|level| others(level).next().is_some()) {
+            let cards = tag!(div, class: "cards").children(others(level).map(card));
             chapters =
                 chapters.child(tag!(section, class: "chapter").child(heading(level)).child(cards));
         }

@@ -2,6 +2,8 @@
 
 use super::lines::Line;
 use super::manual::{self, Absent, Section};
+#[cfg(not(feature = "all-labs"))]
+use crate::first_labs::interviews::{self, Listed};
 use crate::shell::browser;
 use crate::shell::css::css;
 use crate::shell::route::Route;
@@ -10,6 +12,7 @@ use crate::tabs::lesson;
 use crate::terms;
 use crate::terms::Explainer;
 use crate::ui::hear;
+#[cfg(feature = "all-labs")]
 use design_catalog::interviews::{self, Listed};
 use lab_kit::measure::numbers::counted;
 use lab_kit::{Chunk, Listing, Missing, chunk};

@@ -1,6 +1,7 @@
 //! The tab *Practice*: things to try, challenges, and the way to a task of one's own.
 
 use super::{Ask, Shown};
+use crate::place::Step;
 use crate::session::{LawRow, Msg};
 use crate::shell::progress::{self, Progress};
 use crate::shell::route::Route;
@@ -9,7 +10,6 @@ use crate::terms::Explainer;
 use crate::ui::hear::on_click;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::tab_row::Tab;
-use crate::ways::place::Step;
 use lab_kit::measure::numbers::counted;
 use labs::interview::Brief;
 use labs::replaced::replacements;

@@ -107,7 +107,7 @@ impl LabPage {
     /// Where the story or the task stands in the plan for an interview, while the learner follows that plan.
     pub(super) fn plan(&self, ctx: &Context<Self>, _session: &Session) -> Option<Tag> {
         Some(
-            crate::ways::place::Place::of(ctx.props().lab.card.slug, self.guide.task_code())?
+            crate::place::Place::of(ctx.props().lab.card.slug, self.guide.task_code())?
                 .line(&self.on_here),
         )
     }

@@ -115,7 +115,7 @@ impl Component for App {
                     )
                 };
                 let (part, needs_controls) =
-                    (Coming(&LAB_PAGE), !self.route.is_stop() || crate::ways::place::is_followed());
+                    (Coming(&LAB_PAGE), !self.route.is_stop() || crate::place::is_followed());
                 html! { <Arrival key={lab.card.slug} {lab} {is_embed} {part} {needs_controls} {page} /> }
             }
             (Route::Compare { left, right, many, .. }, Some(lab)) => {
@@ -127,6 +127,12 @@ impl Component for App {
                 let part = Coming(&COMPARE);
                 let key = ["compare ", lab.card.slug].concat();
                 html! { <Arrival {key} {lab} is_embed={false} {part} needs_controls={false} {page} /> }
+            }
+            #[cfg(not(feature = "all-labs"))]
+            (Route::Lab { slug, .. } | Route::Compare { slug, .. }, None)
+                if crate::first_labs::is_coming(slug) =>
+            {
+                crate::first_labs::waiting(())
             }
             (Route::Lab { slug, .. } | Route::Compare { slug, .. }, None) => {
                 self.not_found("lab", slug)

@@ -6,6 +6,7 @@ use crate::shell::styles;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::measured::measured;
 use crate::worker;
+use gloo::events::EventListener;
 use lab_kit::Chunk;
 use lab_kit::view::lazy::coming;
 use lab_kit::web::real::{Hire, PanelContext};
@@ -17,6 +18,8 @@ use yew::prelude::*;
 const HEALTH: &str = "healthz";
 /// What it says there. A host of plain files may answer with a page for any address.
 const WELL: &str = "ok\n";
+/// The event by which `cargo run` says that it has started the companion, after the page.
+const STARTED: &str = "faultline-companion";
 
 /// Properties of [`RealTab`].
 #[derive(Properties, PartialEq)]
@@ -36,6 +39,7 @@ pub struct RealProps {
 pub struct RealTab {
     was_shown: bool,
     ground: PanelContext,
+    _started: EventListener,
 }
 
 /// What happens to the tab.
@@ -64,7 +68,11 @@ impl Component for RealTab {
             on_want: ctx.props().on_want.clone(),
             hire: Hire { slug: ctx.props().lab.card.slug, start: worker::hire },
         };
-        let mut tab = RealTab { was_shown: false, ground };
+        let link = ctx.link().clone();
+        let _started = EventListener::new(&browser::window(), STARTED, move |_| {
+            link.send_message(RealMsg::Companion)
+        });
+        let mut tab = RealTab { was_shown: false, ground, _started };
         tab.show(ctx);
         tab
     }

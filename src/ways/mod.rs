@@ -6,7 +6,6 @@ mod cards;
 mod class;
 mod class_columns;
 mod mock_interview;
-pub mod place;
 mod plan;
 mod teach;
 

@@ -1,8 +1,8 @@
 //! Eight days before an interview, with what the learner has done of them.
 
 use super::lead;
-use super::place::{Step, follow};
 use crate::gallery::{card, still};
+use crate::place::{Step, follow};
 use crate::shell::route::Route;
 use labs::interview::{Brief, DAYS, Day};
 use labs::roles::{self, Role};

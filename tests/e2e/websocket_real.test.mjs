@@ -122,7 +122,7 @@ test("a page without a companion says what to start, and with which origin", asy
   const { page, close } = await newTab(WITH_WORKER);
   await openPanel(page, host.url, "ws://127.0.0.1:3000/ws/echo");
   const notes = panel(page).getByRole("note");
-  await notes.filter({ hasText: "cargo xtask serve" }).waitFor();
+  await notes.filter({ hasText: "cargo run" }).waitFor();
   const command = `faultline serve --allow-origin ${new URL(host.url).origin}`;
   await notes.filter({ hasText: command }).waitFor();
   // The companion does not know this page, so it takes no call; nothing else is in the way.

@@ -11,10 +11,10 @@ use crate::test::{e2e::Selection, is_stage};
 
 /// The answer to `cargo xtask help`.
 pub const HELP: &str = "\
-cargo xtask serve             build the site and serve it on http://127.0.0.1:3000/
+cargo xtask serve             the same as `cargo run`: build the playground, and serve it on http://127.0.0.1:3000/
 cargo xtask check             run all that needs no test: format, lints, the project's rules, API, notices
 cargo xtask update [KIND…]    write the generated files again: notices, golden, api
-cargo xtask test              run the tests that need Rust alone: no root, browser or server
+cargo xtask test              run all tests that need Rust alone; a plain `cargo test` runs those of the prototypes
 cargo xtask test gate         run what `.ci/run` adds to that: the checks, and the main paths in Chromium
 cargo xtask test all          run the checks and every test: long searches, views, real databases, browsers
 cargo xtask test chapter NAME run all tests of a folder of crates/chapters, also those in a browser
@@ -24,7 +24,7 @@ cargo xtask test lab SLUG     run one lab's unit tests, golden traces and the te
 cargo xtask test e2e FILE…    run these browser tests on the quick page, or with --release; --lab SLUG visits one lab
 cargo xtask test quick        run the fastest checks, while you change something
 cargo xtask fuzz [NAME…]      fuzz all targets or those with NAME, each for --seconds 60; --keep renews the corpus
-cargo xtask optimise          swap the release build into the page that `serve` shows; `serve` runs it
+cargo xtask optimise          build the site into dist, without compressed copies; `serve` runs it as its last step
 cargo xtask dev               serve the page on http://127.0.0.1:8080/ and rebuild it on each change
 cargo xtask build             build the site for a web server, into the folder dist
 cargo xtask package           make the archives of a release: the three programs, and the site
@@ -159,7 +159,7 @@ pub enum Task {
         /// Its name in kebab-case.
         slug: String,
     },
-    /// Swaps the release build into the served site.
+    /// Builds the release site, without compressed copies.
     Optimise,
     /// Writes generated files.
     Update {

@@ -1,4 +1,4 @@
-//! Building and starting the companion, the program `faultline`.
+//! Building and starting the companion, for tests and for development.
 
 use std::io::{BufRead, BufReader};
 use std::net::{SocketAddr, TcpStream};
@@ -8,17 +8,10 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, bail};
+use start::serve::{ADDRESS, EDGE};
 
 use crate::project::Project;
 use crate::run;
-
-/// Where `cargo xtask serve` and `dev` put it; Trunk.toml's proxies point here.
-pub const ADDRESS: &str = "127.0.0.1:3000";
-/// The port of it.
-pub const PORT: u16 = 3000;
-
-/// Where people find its edge.
-pub const EDGE: &str = "127.0.0.1:3001";
 
 /// Where trunk serves the page to those who build it, by Trunk.toml.
 pub const TRUNK: &str = "http://127.0.0.1:8080";
@@ -29,59 +22,29 @@ const ANY_PORT: &str = "127.0.0.1:0";
 /// How long a started companion may take until it listens.
 const START_LIMIT: Duration = Duration::from_secs(20);
 
-/// How the companion is compiled.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Profile {
-    /// Fast to build, with all commands, for tests.
-    Dev,
-    /// Faster to build: without the commands that need SQLite, and without `mcp`.
-    Quick,
-}
-
-/// Builds the companion and returns its program.
-pub fn build(project: &Project, profile: Profile) -> Result<PathBuf> {
-    let mut cargo = match profile {
-        Profile::Dev => project.cargo(),
-        Profile::Quick => project.cargo_behind_others(),
-    };
-    cargo.args(["build", "--package", "server", "--bin", "faultline"]);
-    if profile == Profile::Quick {
-        cargo.arg("--no-default-features");
-    }
-    run::run(&mut cargo)?;
-    program(project)
+/// Builds `faultline` and returns its program.
+fn build(project: &Project) -> Result<PathBuf> {
+    run::run(project.cargo().args(["build", "--package", "server", "--bin", "faultline"]))?;
+    Ok(project.program("faultline"))
 }
 
 /// The companion for a script that drives a browser: the one that `FAULTLINE_PROGRAM` names, or else a current one.
 pub fn for_browser(project: &Project) -> Result<PathBuf> {
     match std::env::var_os("FAULTLINE_PROGRAM") {
         Some(program) => Ok(std::path::absolute(program)?),
-        None => crate::parts::timed("compile the companion", || build(project, Profile::Dev)),
+        None => crate::parts::timed("compile the companion", || build(project)),
     }
-}
-
-/// The program of the companion as it was built last.
-fn program(project: &Project) -> Result<PathBuf> {
-    let program = project
-        .target
-        .join("debug")
-        .join("faultline")
-        .with_extension(std::env::consts::EXE_EXTENSION);
-    if !program.is_file() {
-        bail!("cargo did not build {}", program.display());
-    }
-    Ok(program)
 }
 
 /// Runs the public suite for HTTP caches, which is written for Node, against the edge.
 pub fn judge_cache(project: &Project, suite: &str) -> Result<()> {
-    let program = build(project, Profile::Dev)?;
+    let program = build(project)?;
     let script = project.root.join("crates/server/tests/suite/run.mjs");
     run::run(Command::new("node").arg(script).arg(suite).arg(program))
 }
 
 /// The command that serves a built site, and answers as an edge before an origin to try it with.
-pub fn serve_command(site: &Path, program: PathBuf, listen: &str, edge: &str) -> Command {
+fn serve_command(site: &Path, program: PathBuf, listen: &str, edge: &str) -> Command {
     let mut command = command(program, listen, edge);
     command.arg("--site").arg(site);
     command

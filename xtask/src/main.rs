@@ -4,16 +4,13 @@ mod bench;
 mod chapters;
 mod command_line;
 mod companion;
+mod dev;
 mod fuzz;
-mod host;
 mod new_lab;
 mod notices;
 mod package;
 mod parts;
 mod pictures;
-mod project;
-mod run;
-mod serve;
 mod setup;
 mod site;
 mod size;
@@ -27,6 +24,7 @@ use std::sync::LazyLock;
 use anyhow::Result;
 use command_line::Task;
 use setup::{Need, Packages};
+use start::{project, run};
 
 fn main() -> ExitCode {
     match work() {
@@ -56,19 +54,16 @@ fn work() -> Result<ExitCode> {
             let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
             package::package(&project, &tools)?;
         }
-        Task::Serve { std_from } => {
-            // The first page does not wait for npm to be installed.
-            let tools = setup::ensure(&project, &[Need::WasmStd], std_from)?;
-            serve::serve(&project, &tools)?;
-        }
+        Task::Serve { std_from } => return start::serve::serve(&project, std_from),
         Task::Optimise => {
-            let needs = [Need::WasmStd, Need::Node(Packages::Shipped)];
-            let tools = setup::ensure(&project, &needs, setup::StdFrom::default())?;
-            serve::optimise(&project, &tools)?;
+            site::release(
+                &project,
+                &setup::ensure(&project, Need::SITE, setup::StdFrom::default())?,
+            )?;
         }
         Task::Dev { std_from } => {
             let tools = setup::ensure(&project, &Need::with_page_tool(Need::Trunk), std_from)?;
-            serve::dev(&project, &tools)?;
+            dev::dev(&project, &tools)?;
         }
         Task::Tool { name, mut arguments } => {
             let tool = if name == "trunk" { Need::Trunk } else { Need::WasmPack };

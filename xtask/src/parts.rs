@@ -1,13 +1,10 @@
 //! The parts of a command that takes a while: each says what it does, and the times stand at the end.
 
 use std::env;
-use std::sync::mpsc::{self, RecvTimeoutError, Sender};
 use std::sync::{LazyLock, Mutex, PoisonError};
-use std::thread::Scope;
 use std::time::{Duration, Instant};
 
-/// By this the program that compiled this one tells how many milliseconds that took.
-const COMPILED_MS: &str = "FAULTLINE_COMPILED_MS";
+use start::COMPILED_MS;
 
 /// What is done, with how long it took.
 static DONE: Mutex<Vec<(String, Duration)>> = Mutex::new(Vec::new());
@@ -23,27 +20,6 @@ fn compiled() -> Option<Duration> {
 /// The time since the command was typed.
 pub fn elapsed() -> Duration {
     START.elapsed() + compiled().unwrap_or_default()
-}
-
-/// Says at intervals how long a command has worked. It ends with this value.
-pub struct Progress {
-    _end: Sender<()>,
-}
-
-impl Progress {
-    const INTERVAL: Duration = Duration::from_secs(15);
-
-    pub fn start<'scope>(scope: &'scope Scope<'scope, '_>) -> Self {
-        let (_end, ended) = mpsc::channel();
-        scope.spawn(move || {
-            while ended.recv_timeout(Self::INTERVAL) == Err(RecvTimeoutError::Timeout) {
-                let line = format!("== Still at work after {} s.", elapsed().as_secs());
-                // The return writes over cargo's own bar, which is drawn again below.
-                println!("\r{line:<79}");
-            }
-        });
-        Self { _end }
-    }
 }
 
 /// Names a part, and does it.

@@ -3,9 +3,6 @@
 use lab_kit::check::findings::Order;
 use lab_kit::check::job::Job;
 use lab_kit::{Data, Entry};
-use labs_own_protocol::verdict::is_uncontested;
-
-use crate::roles::{self, Role};
 
 pub fn begin(order: &Order, data: Option<&Data>) -> Result<Job, String> {
     of(listed(order)?, order, data, false)
@@ -22,8 +19,13 @@ pub(crate) fn of(
     is_small: bool,
 ) -> Result<Job, String> {
     let job = Job::of(entry, order, data, is_small)?;
-    let runs_scripts = roles::has(entry.card.slug, Role::CodeJudge);
-    Ok(if runs_scripts { job.of_script(|recipe| is_uncontested(&recipe.knobs)) } else { job })
+    #[cfg(feature = "all-labs")]
+    if crate::roles::has(entry.card.slug, lab_kit::Role::CodeJudge) {
+        return Ok(
+            job.of_script(|recipe| labs_own_protocol::verdict::is_uncontested(&recipe.knobs))
+        );
+    }
+    Ok(job)
 }
 
 fn listed(order: &Order) -> Result<&'static Entry, String> {

@@ -4,12 +4,9 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result};
-use wasm_bindgen_cli_support::Bindgen;
 
 use crate::{Build, Programs, edge_worker};
 
-/// What the files of the page's program are called until they are named by their contents.
-const NAME: &str = "app";
 /// The glue, in the site.
 pub const GLUE: &str = "app.js";
 /// The program, or the main part of it.
@@ -21,7 +18,7 @@ pub fn bind(programs: &Programs, build: Build, site: &Path) -> Result<()> {
     fs::copy(&programs.edge_worker, &edge_worker)
         .with_context(|| format!("could not read {}", programs.edge_worker.display()))?;
     match build {
-        Build::Whole | Build::Quick => bindgen(&programs.page, site, false),
+        Build::Whole | Build::Quick | Build::First => bindgen(&programs.page, site, false),
         Build::Split => split(&programs.page, site, &edge_worker),
     }
 }
@@ -40,15 +37,21 @@ fn split(_: &Path, _: &Path, _: &Path) -> Result<()> {
     anyhow::bail!("this bundler was compiled without the feature `split`")
 }
 
+#[cfg(not(feature = "bind"))]
+fn bindgen(_: &Path, _: &Path, _: bool) -> Result<()> {
+    anyhow::bail!("this bundler was compiled without the feature `bind`")
+}
+
+#[cfg(feature = "bind")]
 fn bindgen(program: &Path, site: &Path, is_split: bool) -> Result<()> {
-    Bindgen::new()
+    wasm_bindgen_cli_support::Bindgen::new()
         .web(true)?
         .typescript(false)
         .remove_name_section(true)
         // That would take seconds, for names that are removed.
         .demangle(false)
         .keep_lld_exports(is_split)
-        .out_name(NAME)
+        .out_name(GLUE.trim_end_matches(".js"))
         .input_path(program)
         .generate(site)
         .with_context(|| format!("wasm-bindgen cannot use {}", program.display()))

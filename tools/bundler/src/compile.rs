@@ -40,6 +40,8 @@ pub enum Build {
     Whole,
     /// For this machine, in one piece: with what tests and development compile as well.
     Quick,
+    /// The same with only the first labs.
+    First,
 }
 
 impl Build {
@@ -47,7 +49,7 @@ impl Build {
     fn profile(self) -> (&'static str, &'static str) {
         match self {
             Self::Split | Self::Whole => ("release", "release"),
-            Self::Quick => ("dev", "debug"),
+            Self::Quick | Self::First => ("dev", "debug"),
         }
     }
 
@@ -56,12 +58,13 @@ impl Build {
         let mut arguments = vec!["build", "--locked", "--target", TARGET];
         arguments.extend(["--profile", self.profile().0]);
         arguments.extend(["--package", "faultline-app", "--package", "edge-worker"]);
-        if self != Self::Quick {
-            arguments.push("--no-default-features");
-        }
-        if self == Self::Split {
-            arguments.extend(["--features", "faultline-app/split"]);
-        }
+        let features = match self {
+            Self::Split => "faultline-app/split",
+            Self::Whole => "faultline-app/all-labs",
+            Self::Quick => "faultline-app/default",
+            Self::First => "faultline-app/as-tested",
+        };
+        arguments.extend(["--no-default-features", "--features", features]);
         arguments
     }
 }

@@ -4,30 +4,30 @@
 //! longer to compile than all of Faultline. This crate needs cargo alone. It also cuts the labs off
 //! (feature `split`), for which Trunk has no place between the linker and wasm-bindgen.
 
-#[cfg(feature = "bind")]
+#[cfg(feature = "pages")]
 mod bind;
 mod compile;
-#[cfg(feature = "bind")]
+#[cfg(feature = "pages")]
 mod edge_worker;
-#[cfg(feature = "bind")]
+#[cfg(feature = "pages")]
 mod editor;
-#[cfg(feature = "bind")]
+#[cfg(feature = "pages")]
 mod forward;
-#[cfg(feature = "bind")]
+#[cfg(feature = "pages")]
 mod lab_page;
-#[cfg(feature = "bind")]
+#[cfg(feature = "pages")]
 mod manual;
-#[cfg(feature = "bind")]
+#[cfg(feature = "pages")]
 mod offline;
-#[cfg(feature = "bind")]
+#[cfg(feature = "pages")]
 mod page;
-#[cfg(feature = "bind")]
+#[cfg(feature = "pages")]
 mod seal;
-#[cfg(feature = "bind")]
+#[cfg(feature = "pages")]
 mod site;
-#[cfg(feature = "bind")]
+#[cfg(feature = "pages")]
 mod tag;
 
 pub use compile::{Build, Programs, SITE_URL, SOURCE_URL, TARGET};
-#[cfg(feature = "bind")]
+#[cfg(feature = "pages")]
 pub use site::{bundle, finish_trunk};

@@ -1,4 +1,4 @@
-//! `bundler split|whole|quick TARGET SITE [LABS]` makes the site of what cargo has compiled into its target
+//! `bundler split|whole|quick|first TARGET SITE [LABS]` makes the site of what cargo has compiled into its target
 //! folder. LABS is a file with what `lab_pages` prints. Trunk calls `bundler trunk` after each of its own builds.
 
 use std::env;
@@ -29,7 +29,8 @@ fn work() -> Result<()> {
         ["split", ..] => Build::Split,
         ["whole", ..] => Build::Whole,
         ["quick", ..] => Build::Quick,
-        _ => bail!("say how the page was compiled: split, whole or quick"),
+        ["first", ..] => Build::First,
+        _ => bail!("say how the page was compiled: split, whole, quick or first"),
     };
     let ([_, target, site] | [_, target, site, _]) = words[..] else {
         bail!("say where cargo's target folder is, and where the site is to be")

@@ -32,7 +32,7 @@ pub fn bundle(
     edge_worker::name(site)?;
     let labs = labs.map(Lab::all).transpose()?.unwrap_or_default();
     // The quick build is too large to be kept, and is soon replaced.
-    let is_kept = build != Build::Quick;
+    let is_kept = matches!(build, Build::Split | Build::Whole);
     let features = [("pages", !labs.is_empty()), ("offline", is_kept)];
     let features: Vec<_> = features.iter().filter(|it| it.1).map(|it| it.0).collect();
     let meta = format!("<meta name=\"faultline\" content=\"{}\">\n    <title>", features.join(" "));

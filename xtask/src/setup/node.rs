@@ -2,7 +2,6 @@
 //! and the libraries of the end-to-end tests.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 use std::process::Command;
 use std::{env, fs};
 
@@ -11,11 +10,8 @@ use serde::Deserialize;
 
 use super::Missing;
 use super::conda::Client;
-use crate::project::Project;
+use crate::project::{NODE_VERSION, Project};
 use crate::run;
-
-/// The Node that is installed where a machine has no npm.
-const VERSION: &str = "22";
 
 /// Versions by the names of packages.
 pub type Versions = BTreeMap<String, String>;
@@ -73,7 +69,7 @@ pub fn missing(project: &Project, packages: Packages) -> Result<Vec<Missing<'_>>
     }
     let install = move || {
         let folders = env::var_os("PATH").unwrap_or_default();
-        let path = env::join_paths(folder(project).into_iter().chain(env::split_paths(&folders)))?;
+        let path = env::join_paths(project.node().into_iter().chain(env::split_paths(&folders)))?;
         let npm = which::which_in("npm", Some(&path), &project.root).context(
             "there is no npm: install Node.js, or else the lab own-protocol runs no script",
         )?;
@@ -93,31 +89,22 @@ pub fn missing(project: &Project, packages: Packages) -> Result<Vec<Missing<'_>>
 }
 
 fn missing_npm(project: &Project) -> Option<Missing<'_>> {
-    if which::which("npm").is_ok() || folder(project).is_some() || !cfg!(unix) {
+    if which::which("npm").is_ok() || project.node().is_some() || !cfg!(unix) {
         return None;
     }
-    let (client, root) = (Client::here()?, root(project));
+    let (client, root) = (Client::here()?, project.node_root());
     let install = move || {
         // What an interrupted installation has left.
         if root.exists() {
             fs::remove_dir_all(&root)?;
         }
         fs::create_dir_all(&project.cache)?;
-        run::run(client.get(&["nodejs"], VERSION, &root).current_dir(&project.cache))
+        run::run(client.get(&["nodejs"], NODE_VERSION, &root).current_dir(&project.cache))
     };
     Some(Missing {
-        plan: format!("Node {VERSION} with npm, prebuilt from conda-forge."),
+        plan: format!("Node {NODE_VERSION} with npm, prebuilt from conda-forge."),
         as_root: Vec::new(),
         install: Box::new(install),
         optional: true,
     })
-}
-
-fn root(project: &Project) -> PathBuf {
-    project.cache.join(format!("node-{VERSION}"))
-}
-
-/// The folder of Node's programs, where the set-up has installed them.
-pub fn folder(project: &Project) -> Option<PathBuf> {
-    Some(root(project).join("bin")).filter(|bin| bin.join("npm").is_file())
 }

@@ -26,7 +26,7 @@ impl Toolbox {
         let toolchain = wasm_std::present(std_from).flatten();
         let mut folders = cargo_tools::folders(project)?;
         folders.push(project.node_bin());
-        folders.extend(node::folder(project));
+        folders.extend(project.node());
         folders.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
         Ok(Self {
             path: env::join_paths(folders).context("a folder on the PATH cannot be joined")?,

@@ -90,7 +90,7 @@ fn describe(context: &Context<'_>, root: &Path, target: &Path) -> Result<()> {
 
 /// A program of the package `released`.
 fn program(context: &Context<'_>, name: &str) -> PathBuf {
-    context.project.target.join("debug").join(name).with_extension(env::consts::EXE_EXTENSION)
+    context.project.program(name)
 }
 
 /// Removes the descriptions of crates that are gone, or they would seem to be there.

@@ -42,6 +42,7 @@ pub fn changed(context: &Context<'_>) -> Result<Outcome> {
             Some((_, folder)) if chapters::of_lab(context.project, folder)?.is_some() => {
                 labs.insert(folder);
             }
+            _ if file.starts_with("src/") => _ = changed.insert("page"),
             _ => changed.extend(owner(&root.join(file), &packages)),
         }
     }

@@ -100,7 +100,7 @@ pub(super) fn in_webkit(context: &Context<'_>) -> Result<Outcome> {
         return Ok(Outcome::Skipped("it needs Node, WebKitGTK's driver and xvfb-run".to_owned()));
     };
     browser::released_site(context)?;
-    let program = native::both_programs(context)?.full;
+    let program = native::all_programs(context)?.full;
     let mut node = tools.command("node");
     node.args(["--test", "--test-reporter=spec"])
         .arg(format!("--test-timeout={}", LONGEST_BATCH.as_millis()))
@@ -117,7 +117,7 @@ fn on_released_site(context: &Context<'_>, batches: &[Vec<String>]) -> Result<Ou
         Err(lack) => return Ok(Outcome::Skipped(lack.to_string())),
     };
     browser::released_site(context)?;
-    let program = native::both_programs(context)?.full;
+    let program = native::all_programs(context)?.full;
     node.args(write_batches(project, batches)?);
     node.envs(context.shared.subset.as_ref().map(|subset| ("LABS", subset.labs.join(","))));
     Ok(Outcome::Counted(drive(node, &project.site(), program)?))

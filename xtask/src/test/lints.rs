@@ -157,6 +157,8 @@ mod tests {
         let sources = tidy::sources(&Project::locate().unwrap()).unwrap();
         let folders = ["src/", "crates/chapters/", "crates/labs/src/", "crates/design/"];
         let views = sources.iter().filter(|file| folders.iter().any(|f| file.path.starts_with(f)));
+        // It only calls the page.
+        let views = views.filter(|file| file.path != "src/main.rs");
         let is_wasm_only = |line: &str| {
             line.contains(r#"= "wasm"#) && !line.contains("cfg!(") && !line.contains("cfg(not(")
         };

@@ -8,6 +8,7 @@ mod browser;
 mod changed;
 mod count;
 pub mod e2e;
+mod first_labs;
 mod install;
 mod lab;
 mod lints;

@@ -13,21 +13,22 @@ use std::process::Command;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use anyhow::Result;
+use start::testing;
 
 use super::count::Counts;
 use super::programs::{self, Program};
 use super::{Context, Installed, Outcome, cases, cases_or_none, count, once};
 use crate::parts::timed;
-use crate::project::PINNED_RUST;
 
 /// The build of the models has all packages but these.
-const NO_MODELS: [&str; 13] = [
+const NO_MODELS: [&str; 14] = [
     "benches",
     "bundler",
     "faultline-app",
     "lab_pages",
     "lab_template",
     "npm_packages",
+    "page",
     "released",
     "splitter",
     "start",
@@ -101,28 +102,31 @@ const PARTS: [(&str, &str); 13] = [
     ("crates/edge_worker/", "companion: site, chat and edge"),
     ("crates/server/", "command line, and released links"),
     ("crates/command_kit/", "command line, and released links"),
-    ("src/", "the page"),
+    ("tests/page/", "the page"),
 ];
 
 /// Cargo with the build of the models.
 pub fn models(context: &Context<'_>, subcommand: &str) -> Command {
     let mut cargo = context.tools.command("cargo");
-    cargo.args([subcommand, "--config", "xtask/optimised.toml", "--workspace"]);
-    cargo.args(NO_MODELS.iter().flat_map(|package| ["--exclude", package]));
-    // Optimised code gains little from the caches for later edits, and filling them takes a quarter more time.
-    cargo.env("CARGO_INCREMENTAL", "0");
-    if cfg!(unix) && env::var_os("RUSTC_WRAPPER").is_none() {
-        cargo.env("RUSTC_WRAPPER", context.project.root.join("xtask/models-rustc"));
-        cargo.env("FAULTLINE_PINNED_RUST", PINNED_RUST);
-    }
+    cargo.args([subcommand, "--workspace"]);
+    testing::optimise_models(context.project, &mut cargo);
+    let tested = testing::WHOLE.iter().filter(|_| follows_cargo_test());
+    cargo.args(NO_MODELS.iter().chain(tested).flat_map(|package| ["--exclude", package]));
     cargo
+}
+
+/// Whether a plain `cargo test` has just run, as in `.ci/run`. Its tests are then not compiled and run again.
+fn follows_cargo_test() -> bool {
+    env::var_os("FAULTLINE_AFTER_CARGO_TEST").is_some()
 }
 
 /// Cargo with the build of the views.
 pub fn with_views(context: &Context<'_>, subcommand: &str) -> Command {
     let mut cargo = context.tools.command("cargo");
     cargo.args([subcommand, "--features", "labs/view"]);
-    let packages = NO_MODELS.iter().filter(|package| **package != "benches").chain(&WITH_VIEWS);
+    let packages =
+        NO_MODELS.iter().filter(|package| !["benches", "faultline-app"].contains(package));
+    let packages = packages.chain(&WITH_VIEWS);
     cargo.args(packages.flat_map(|package| ["--package", package]));
     match &context.shared.subset {
         Some(subset) => cargo.args(subset.packages.iter().flat_map(|name| ["--package", name])),
@@ -139,8 +143,9 @@ pub fn program(mut build: Command, name: &str) -> Command {
 
 /// The development builds of the installed programs. Cargo makes them for the tests that run them.
 pub fn all_programs(context: &Context<'_>) -> Result<Installed> {
-    let tests = ["--no-run", "--test", "command", "--test", "program", "--test", "serve"];
-    crate::run::run(models(context, "test").args(tests))?;
+    let mut cargo = models(context, "test");
+    cargo.args(["--no-run", "--test", "command", "--test", "program"]);
+    crate::run::run(cargo.args((!follows_cargo_test()).then_some("--test=serve")))?;
     Ok(Installed::in_folder(&context.project.target.join("debug")))
 }
 

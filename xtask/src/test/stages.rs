@@ -3,7 +3,9 @@
 use anyhow::{Result, bail};
 
 use super::{Context, Outcome};
-use super::{api, browser, changed, e2e, install, lints, native, pure_wasm, static_checks};
+use super::{
+    api, browser, changed, e2e, first_labs, install, lints, native, pure_wasm, static_checks,
+};
 use crate::setup::{Need, Packages};
 use Group::{All, Check, First, Gate};
 
@@ -169,6 +171,13 @@ pub const STAGES: &[Stage] = &[
         run: browser::chromium,
     },
     Stage {
+        name: "first-labs",
+        groups: &[Gate, All],
+        about: "the first page of `cargo run` compiles without a warning, and the next one reuses its packages",
+        needs: &[Need::WasmStd],
+        run: first_labs::compiles,
+    },
+    Stage {
         name: "firefox",
         groups: &[All],
         about: "`wasm-pack test --headless --firefox` passes",
@@ -216,6 +225,13 @@ pub const STAGES: &[Stage] = &[
         about: "the six first labs with For real, the board with a review, and an interview work in Safari's engine",
         needs: &[Need::WasmStd, NODE, Need::WebKit],
         run: e2e::in_webkit,
+    },
+    Stage {
+        name: "run",
+        groups: &[All],
+        about: "`cargo run` serves its steps in order, and the page follows them, also when one fails",
+        needs: Need::SITE_IN_CHROMIUM,
+        run: first_labs::cargo_run,
     },
     // Before the release is compiled, Trunk's hook would wait for it. And Trunk replaces the released site.
     Stage {

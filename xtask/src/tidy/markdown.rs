@@ -51,12 +51,13 @@ pub fn links(sources: &[Source], exists: impl Fn(&Path) -> bool) -> Vec<Breach> 
 const ENDINGS: [&str; 10] = ["css", "csv", "html", "js", "lua", "md", "mjs", "rs", "toml", "yml"];
 
 /// Where the flags of our commands are declared.
-const COMMANDS: [&str; 5] = [
+const COMMANDS: [&str; 6] = [
     "crates/command_kit/src/",
     "crates/companion/src/",
     "crates/design/design_cli/src/",
     "crates/server/src/",
     "xtask/src/",
+    "xtask/start/src/",
 ];
 
 /// What stands there as code exists: files, the tests that are named beside them, and flags of our

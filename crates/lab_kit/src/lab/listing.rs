@@ -42,7 +42,8 @@ impl Listing {
 }
 
 /// Declares a chapter in its crate's root: the title, what a learner knows afterwards, and the labs in the order
-/// of learning. Each lab is the path of its model, and the search words that its card lacks.
+/// of learning. Each lab is the path of its model, and the search words that its card lacks. A `#[cfg(…)]` may stand
+/// before it.
 ///
 /// The chapter's crate instantiates each lab's machine and search, so the list above it compiles none of them.
 #[macro_export]
@@ -50,7 +51,7 @@ macro_rules! chapter {
     (
         title: $title:literal,
         afterwards: $afterwards:literal,
-        labs: [$($folder:ident :: $model:ident => $words:literal,)+],
+        labs: [$($(#[$only:meta])* $folder:ident :: $model:ident => $words:literal,)+],
     ) => {
         /// The chapter's title.
         pub const TITLE: &str = $title;
@@ -60,17 +61,17 @@ macro_rules! chapter {
 
         /// Each lab's slug, and its search words.
         pub const SEARCH_WORDS: &[(&str, &str)] =
-            &[$((<$folder::$model as $crate::Lab>::CARD.slug, $words)),+];
+            &[$($(#[$only])* (<$folder::$model as $crate::Lab>::CARD.slug, $words)),+];
 
         #[doc(hidden)]
         pub mod stories {
             /// The sentences of each lab's story.
             pub const ALL: &[&[&str]] =
-                &[$($crate::lines!(<super::$folder::$model as $crate::Lab>::GUIDE.story)),+];
+                &[$($(#[$only])* $crate::lines!(<super::$folder::$model as $crate::Lab>::GUIDE.story)),+];
         }
 
         /// The labs, in the order of learning. Each lab's chunk has the name of its folder.
-        pub static LABS: &[$crate::Listing] = &[$({
+        pub static LABS: &[$crate::Listing] = &[$($(#[$only])* {
             type Model = $folder::$model;
             static REST: $crate::Chunk<&'static $crate::Entry> =
                 $crate::chunk!($folder: &'static $crate::Entry = {

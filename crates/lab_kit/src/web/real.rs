@@ -166,7 +166,7 @@ pub fn isolation_notice(what: &str) -> Tag {
     .concat();
     let how = tag!(p)
         .text("How to get shared memory: ")
-        .child(tag!(code).text("cargo xtask serve"))
+        .child(tag!(code).text("cargo run"))
         .text(
             " starts the companion, which sends the headers. On a host of plain files the site’s \
              own service worker adds them after a reload, unless the browser forbids it: in a \

@@ -1,42 +1,42 @@
 // Written by `cargo xtask update`.
 &[
-    2, // hash-ring
-    2, // snowflake
-    2, // id-schemes
-    2, // blog
-    3, // load-balancing
-    3, // retry-storm
-    3, // cache-strategies
-    3, // cdn
-    3, // rate-limiter
-    3, // message-queue
-    3, // transport
-    3, // websocket
-    3, // chat
-    3, // login
-    2, // threads
-    2, // blocking-queue
-    2, // index-pages
-    2, // bloom-filter
-    2, // search
-    3, // merkle
-    2, // databases
-    3, // isolation
-    3, // locks
-    3, // write-ahead-log
-    3, // database-scaling
-    3, // live-migration
-    3, // two-phase-commit
-    2, // textbook-two-phase-commit
-    2, // three-phase-commit
-    2, // saga
-    3, // commit-race
-    2, // replicated-store
-    3, // failure-detector
-    3, // failover
-    3, // one-seat
-    2, // coordination
-    3, // architecture
-    2, // whiteboard
-    3, // own-protocol
+    ("hash-ring", 2),
+    ("snowflake", 2),
+    ("id-schemes", 2),
+    ("blog", 2),
+    ("load-balancing", 3),
+    ("retry-storm", 3),
+    ("cache-strategies", 3),
+    ("cdn", 3),
+    ("rate-limiter", 3),
+    ("message-queue", 3),
+    ("transport", 3),
+    ("websocket", 3),
+    ("chat", 3),
+    ("login", 3),
+    ("threads", 2),
+    ("blocking-queue", 2),
+    ("index-pages", 2),
+    ("bloom-filter", 2),
+    ("search", 2),
+    ("merkle", 3),
+    ("databases", 2),
+    ("isolation", 3),
+    ("locks", 3),
+    ("write-ahead-log", 3),
+    ("database-scaling", 3),
+    ("live-migration", 3),
+    ("two-phase-commit", 3),
+    ("textbook-two-phase-commit", 2),
+    ("three-phase-commit", 2),
+    ("saga", 2),
+    ("commit-race", 3),
+    ("replicated-store", 2),
+    ("failure-detector", 3),
+    ("failover", 3),
+    ("one-seat", 3),
+    ("coordination", 2),
+    ("architecture", 3),
+    ("whiteboard", 2),
+    ("own-protocol", 3),
 ]

@@ -35,7 +35,7 @@ fn minutes(entry: &Entry) -> u32 {
 }
 
 fn minutes_match_their_golden_file() {
-    let row = |entry: &Entry| format!("    {}, // {}\n", minutes(entry), entry.card.slug);
+    let row = |entry: &Entry| format!("    ({:?}, {}),\n", entry.card.slug, minutes(entry));
     let rows = labs::entries().map(row).collect::<Vec<_>>().concat();
     lab_kit::golden::compare(TABLE, &format!("// Written by `cargo xtask update`.\n&[\n{rows}]\n"));
 }

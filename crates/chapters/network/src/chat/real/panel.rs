@@ -149,7 +149,10 @@ impl Component for Panel {
 
     fn changed(&mut self, ctx: &Context<Self>, old: &PanelProps) -> bool {
         let ground = &ctx.props().ground;
-        if ground.has_companion && !old.ground.has_companion && !self.is_chosen {
+        // A conversation among the tabs goes on there, even if a companion starts meanwhile.
+        let is_settled =
+            self.is_chosen || self.members().iter().any(|member| member.position() > 0);
+        if ground.has_companion && !old.ground.has_companion && !is_settled {
             self.choose(Choice::Beside);
         }
         if ground.wanted != old.ground.wanted {

@@ -64,7 +64,7 @@ fn how_to_start() -> Tag {
             "No companion, the server of this project, serves this page. In the sources of \
              Faultline, the command ",
         )
-        .child(tag!(code, class: "command").text("cargo xtask serve"))
+        .child(tag!(code, class: "command").text("cargo run"))
         .text(
             " builds and starts one. It serves a page of its own, which may connect: open that at ",
         )

@@ -32,7 +32,7 @@ fn how_to_start() -> Tag {
             "The companion is a program for your own machine that can be a real cache in front of \
              any site. No companion with a cache serves this page: ",
         )
-        .child(tag!(code).text("cargo xtask serve"))
+        .child(tag!(code).text("cargo run"))
         .text(" starts it with one; a companion of yours takes ")
         .child(tag!(code).text("--edge 127.0.0.1:3001"))
         .text(".")

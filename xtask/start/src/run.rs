@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::num::NonZero;
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Command, ExitCode, Stdio};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use std::{iter, thread};
@@ -153,6 +153,23 @@ fn echo(from: impl Read, mut to: impl Write) -> String {
         line.clear();
     }
     text
+}
+
+/// Replaces this process, so that signals reach that program itself.
+#[cfg(unix)]
+pub fn become_it(mut command: Command) -> Result<ExitCode> {
+    use std::os::unix::process::CommandExt;
+
+    let error = command.exec();
+    bail!("could not start `{}`: {error}", display(&command))
+}
+
+/// Runs a program and waits for its end, where a process cannot be replaced.
+#[cfg(not(unix))]
+pub fn become_it(mut command: Command) -> Result<ExitCode> {
+    let status =
+        command.status().with_context(|| format!("could not start `{}`", display(&command)))?;
+    Ok(if status.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 /// The number of cores.

@@ -10,6 +10,9 @@ use anyhow::{Context, Result};
 /// The version of Rust that the lints are written for. Each later one has new warnings.
 pub const PINNED_RUST: &str = env!("CARGO_PKG_RUST_VERSION");
 
+/// The Node that is installed where a machine has no npm.
+pub const NODE_VERSION: &str = "22";
+
 /// The folders that the commands work in.
 #[derive(Debug, Clone)]
 pub struct Project {
@@ -25,8 +28,9 @@ impl Project {
     /// Finds the folders. `FAULTLINE_CACHE` overrides the place of the cache.
     pub fn locate() -> Result<Self> {
         let root = Path::new(env!("CARGO_MANIFEST_DIR"))
-            .parent()
-            .context("the xtask crate stands in a folder of the workspace")?
+            .ancestors()
+            .nth(2)
+            .context("this crate stands in a folder of the workspace")?
             .to_path_buf();
         let target = env::var_os("CARGO_TARGET_DIR")
             .map_or_else(|| root.join("target"), |dir| root.join(dir));
@@ -39,17 +43,29 @@ impl Project {
 
     /// Cargo in this workspace, building into its target folder.
     pub fn cargo(&self) -> Command {
-        self.within(Command::new("cargo"))
+        self.command("cargo")
     }
 
-    /// The same for what is built beside something that is waited for: it takes what the other leaves.
-    pub fn cargo_behind_others(&self) -> Command {
-        self.within(behind_others("cargo"))
+    /// Any program that may start cargo.
+    pub fn command(&self, program: impl AsRef<OsStr>) -> Command {
+        let mut command = without_package(Command::new(program));
+        command.current_dir(&self.root).env("CARGO_TARGET_DIR", &self.target);
+        command
     }
 
-    fn within(&self, mut cargo: Command) -> Command {
-        cargo.current_dir(&self.root).env("CARGO_TARGET_DIR", &self.target);
-        cargo
+    /// Where cargo puts the development build of a program.
+    pub fn program(&self, name: &str) -> PathBuf {
+        self.target.join("debug").join(name).with_extension(env::consts::EXE_EXTENSION)
+    }
+
+    /// Where the set-up installs Node, on a machine without npm.
+    pub fn node_root(&self) -> PathBuf {
+        self.cache.join(format!("node-{NODE_VERSION}"))
+    }
+
+    /// The folder of that Node's programs, if it is installed.
+    pub fn node(&self) -> Option<PathBuf> {
+        Some(self.node_root().join("bin")).filter(|bin| bin.join("npm").is_file())
     }
 
     /// The built site.
@@ -63,10 +79,28 @@ impl Project {
     }
 }
 
+/// `cargo run` and `cargo test` describe their package in variables. Build scripts watch them, so a build from here and
+/// one from the terminal would each compile those crates again.
+pub fn without_package(mut command: Command) -> Command {
+    for (name, _) in env::vars_os() {
+        let text = name.to_string_lossy();
+        if text.starts_with("CARGO_PKG_")
+            || text.starts_with("CARGO_MANIFEST_")
+            || text == "OUT_DIR"
+        {
+            command.env_remove(&name);
+        }
+    }
+    command
+}
+
 /// A program with the lowest priority, where the system has `nice`.
 pub fn behind_others(program: impl AsRef<OsStr>) -> Command {
-    // That of Git for Windows would rewrite arguments that look like paths.
-    let Some(nice) = which::which("nice").ok().filter(|_| cfg!(unix)) else {
+    let folders = env::var_os("PATH").unwrap_or_default();
+    // That of Git for Windows is `nice.exe`, and would rewrite arguments that look like paths.
+    let Some(nice) =
+        env::split_paths(&folders).map(|folder| folder.join("nice")).find(|file| file.is_file())
+    else {
         return Command::new(program);
     };
     let mut command = Command::new(nice);

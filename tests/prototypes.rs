@@ -1,0 +1,13 @@
+//! A plain `cargo test`: the tests of the kernel, the four algorithms, and the real chat and proxy. They stand in their
+//! own crates, and this runs them. Cargo runs test targets by their names, so this one comes last.
+
+#[cfg(not(target_arch = "wasm32"))]
+fn main() -> std::process::ExitCode {
+    if cfg!(feature = "in-workspace") {
+        return std::process::ExitCode::SUCCESS;
+    }
+    start::test_prototypes(std::env::args_os().skip(1).collect())
+}
+
+#[cfg(target_arch = "wasm32")]
+fn main() {}

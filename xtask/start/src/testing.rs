@@ -1,0 +1,128 @@
+//! A plain `cargo test`, and the build that it shares with `cargo xtask test`.
+
+use std::env;
+use std::ffi::OsString;
+use std::io::{BufRead, BufReader, IsTerminal, stdout};
+use std::process::{Command, ExitCode, Stdio};
+
+use anyhow::{Context, Result};
+
+use crate::project::{PINNED_RUST, Project};
+use crate::run;
+
+/// The packages of which a plain `cargo test` runs every test that needs no other server.
+pub const WHOLE: [&str; 11] = [
+    "kernel",
+    // Hash ring and Snowflake, with their chapter.
+    "placements",
+    "ids",
+    "labs_sharding",
+    // The blocking queue, with its chapter.
+    "queues",
+    "labs_concurrency",
+    "two_phase_spec",
+    // The real chat and proxy.
+    "chat_room",
+    "ws_protocol",
+    "http_cache",
+    "companion",
+];
+
+/// Without its default features, this chapter has only two-phase commit.
+const IN_PART: &str = "labs_transactions";
+
+/// Has a cargo command compile the models with optimisation.
+pub fn optimise_models(project: &Project, cargo: &mut Command) {
+    cargo.args(["--config", "xtask/optimised.toml"]);
+    // Optimised code gains little from the caches for later edits, and filling them takes a quarter more time.
+    cargo.env("CARGO_INCREMENTAL", "0");
+    if cfg!(unix) && env::var_os("RUSTC_WRAPPER").is_none() {
+        cargo.env("RUSTC_WRAPPER", project.root.join("xtask/models-rustc"));
+        cargo.env("FAULTLINE_PINNED_RUST", PINNED_RUST);
+    }
+}
+
+/// Runs the tests of the prototypes. Each test program gets the `words`.
+pub(crate) fn prototypes(project: &Project, words: &[OsString]) -> Result<ExitCode> {
+    let mut cargo = project.cargo();
+    cargo.args(["test", "--tests", "--no-default-features", "--no-fail-fast"]);
+    optimise_models(project, &mut cargo);
+    cargo.args(WHOLE.iter().chain([&IN_PART]).flat_map(|package| ["--package", package]));
+    cargo.arg("--").args(words);
+    if stdout().is_terminal()
+        && !words.iter().any(|word| word.to_string_lossy().starts_with("--color"))
+    {
+        cargo.arg("--color=always");
+    }
+    if env::var_os("RUST_TEST_THREADS").is_none() {
+        // The tests over sockets mostly wait.
+        cargo.env("RUST_TEST_THREADS", (run::cores() + 2).to_string());
+    }
+    let mut child = cargo.stdout(Stdio::piped()).spawn().context("could not start cargo")?;
+    let mut counts = Counts::default();
+    for line in
+        BufReader::new(child.stdout.take().context("standard output is piped")?).split(b'\n')
+    {
+        let line = String::from_utf8_lossy(&line?).into_owned();
+        println!("{line}");
+        counts.add(&line);
+    }
+    let status = child.wait()?;
+    // A program that lists the tests reads standard output.
+    eprintln!("{}", counts.summary(status.success()));
+    Ok(status
+        .code()
+        .and_then(|code| u8::try_from(code).ok())
+        .map_or(ExitCode::FAILURE, ExitCode::from))
+}
+
+/// The sums over all test programs.
+#[derive(Default)]
+struct Counts {
+    passed: u64,
+    failed: u64,
+    ignored: u64,
+}
+
+impl Counts {
+    /// Adds the last line of a test program, and nothing else.
+    fn add(&mut self, line: &str) {
+        let Some(result) = line.strip_prefix("test result: ") else { return };
+        let count = |what| {
+            result
+                .split(';')
+                .find_map(|part| part.strip_suffix(what)?.rsplit(' ').next()?.parse().ok())
+        };
+        self.passed += count(" passed").unwrap_or(0);
+        self.failed += count(" failed").unwrap_or(0);
+        self.ignored += count(" ignored").unwrap_or(0);
+    }
+
+    fn summary(&self, has_succeeded: bool) -> String {
+        let Self { passed, failed, ignored } = self;
+        let verdict = if has_succeeded { "" } else { "FAILED: " };
+        format!(
+            "These are the tests of the kernel, hash ring, Snowflake, blocking queue, two-phase commit, real chat and proxy.\n\
+             {verdict}{passed} passed, {failed} failed, {ignored} skipped\n\
+             `cargo xtask test` adds the other labs, and the golden traces and stories of all labs."
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_results_of_all_programs_are_added() {
+        let mut counts = Counts::default();
+        for line in [
+            "test result: ok. 12 passed; 0 failed; 3 ignored; 0 measured; 7 filtered out; finished in 0.1s",
+            "test a::5 passed ... ok",
+            "test result: \u{1b}[31mFAILED\u{1b}[0m. 1 passed; 2 failed; 0 ignored; 0 measured; 0 filtered out",
+        ] {
+            counts.add(line);
+        }
+        assert!(counts.summary(false).contains("\nFAILED: 13 passed, 2 failed, 3 skipped\n"));
+    }
+}
