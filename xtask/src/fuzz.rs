@@ -28,9 +28,9 @@ const FLAGS: &str = "--cfg fuzzing --cfg fuzzing_libfuzzer -Cpasses=sancov-modul
 /// These simulate each input that they accept. Unoptimised, their targets try only a few inputs a second.
 const OPTIMISED: [&str; 3] = ["design", "design_import", "design_sim"];
 
-/// A few inputs reach all edges of a small parser, but a property needs more. So a corpus is filled up to about this
-/// number with others, of all lengths.
-const KEPT_AT_LEAST: usize = 64;
+/// A corpus has about so many inputs beside the named ones: those that reach the most edges, and then others of all
+/// lengths. It has more only where these reach less than nine tenths of all edges.
+const KEPT: usize = 12;
 
 /// A test that calls bolero.
 struct Target {
@@ -40,8 +40,8 @@ struct Target {
     corpus: PathBuf,
 }
 
-/// Fuzzes the targets that have one of the names in theirs, or all. With `keep`, each corpus becomes a small set of
-/// inputs that reach all the code that was reached.
+/// Fuzzes the targets that have one of the names in theirs, or all. With `keep`, each corpus becomes the few
+/// inputs that reach the most code.
 pub fn fuzz(project: &Project, names: &[String], seconds: u32, keep: bool) -> Result<()> {
     let folder = project.target.join("fuzz");
     let mut targets = part("compile the fuzz targets", || targets(project, &folder))?;
@@ -175,8 +175,8 @@ impl Target {
             }
         }
         fs::create_dir_all(&self.corpus)?;
-        let mut kept = BTreeSet::from_iter(cover(edges));
-        let spare = KEPT_AT_LEAST.saturating_sub(kept.len());
+        let mut kept = BTreeSet::from_iter(cover(edges, KEPT));
+        let spare = KEPT.saturating_sub(kept.len());
         kept.extend((0..spare).map(|nth| nth * inputs.len() / spare));
         for &input in &kept {
             let bytes = fs::read(&inputs[input])?;
@@ -188,15 +188,19 @@ impl Target {
     }
 }
 
-/// The places of a few sets that together have all elements. Each is the first that adds the most.
-fn cover<T: Ord + Clone>(mut sets: Vec<BTreeSet<T>>) -> Vec<usize> {
-    let mut chosen = Vec::new();
+/// The places of a few sets that together have most elements. Each is the first that adds the most. There are more than
+/// `wanted` only until nine tenths are covered.
+fn cover<T: Ord + Clone>(mut sets: Vec<BTreeSet<T>>, wanted: usize) -> Vec<usize> {
+    let all = BTreeSet::from_iter(sets.iter().flatten()).len();
+    let (mut chosen, mut count) = (Vec::new(), 0);
     while let Some(best) = (0..sets.len()).rev().max_by_key(|&at| sets[at].len())
         && !sets[best].is_empty()
+        && (chosen.len() < wanted || count * 10 < all * 9)
     {
         let covered = sets[best].clone();
         sets.iter_mut().for_each(|set| set.retain(|element| !covered.contains(element)));
         chosen.push(best);
+        count += covered.len();
     }
     chosen
 }
@@ -208,6 +212,11 @@ mod tests {
     #[test]
     fn the_kept_inputs_reach_every_edge_and_the_shorter_of_two_wins() {
         let edges: [&[u8]; 5] = [&[1], &[4], &[1, 2, 3], &[3, 4], &[]];
-        assert_eq!(cover(edges.map(|it| it.iter().copied().collect()).to_vec()), [2, 1]);
+        assert_eq!(cover(edges.map(|it| it.iter().copied().collect()).to_vec(), 12), [2, 1]);
+    }
+
+    #[test]
+    fn more_inputs_than_wanted_are_kept_only_up_to_nine_tenths_of_the_edges() {
+        assert_eq!(cover((0..20).map(|edge| BTreeSet::from([edge])).collect(), 2).len(), 18);
     }
 }
