@@ -1,4 +1,4 @@
-# `cargo xtask test all` in four jobs, and `cargo xtask test` on Windows and macOS.
+# `cargo xtask test all` in four jobs, and the tests that need Rust alone on Windows and macOS.
 name: all tests
 
 on:

@@ -54,7 +54,8 @@ pub fn bundle(
     if let Some(address) = address {
         fs::write(site.join("sitemap.xml"), lab_page::sitemap(&address, &labs, manual))?;
     }
-    let editor = editor::copy(root, target, site)?;
+    // The first labs need no editor, and so do not wait for npm.
+    let editor = if build == Build::First { Vec::new() } else { editor::copy(root, target, site)? };
     let column = lab_page::roots(site)?.remove(editor::COLUMN).unwrap_or_default();
     needs.entry(editor::LAB.to_owned()).or_default().extend(editor.into_iter().chain(column));
     if is_kept {

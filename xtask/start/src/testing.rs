@@ -11,12 +11,11 @@ use crate::project::{PINNED_RUST, Project};
 use crate::run;
 
 /// The packages of which a plain `cargo test` runs every test that needs no other server.
-pub const WHOLE: [&str; 11] = [
+pub const WHOLE: [&str; 10] = [
     "kernel",
-    // Hash ring and Snowflake, with their chapter.
+    // Hash ring and Snowflake.
     "placements",
     "ids",
-    "labs_sharding",
     // The blocking queue, with its chapter.
     "queues",
     "labs_concurrency",
@@ -28,8 +27,8 @@ pub const WHOLE: [&str; 11] = [
     "companion",
 ];
 
-/// Without its default features, this chapter has only two-phase commit.
-const IN_PART: &str = "labs_transactions";
+/// Without their default features, these chapters have only their first labs.
+const IN_PART: [&str; 2] = ["labs_sharding", "labs_transactions"];
 
 /// Has a cargo command compile the models with optimisation.
 pub fn optimise_models(project: &Project, cargo: &mut Command) {
@@ -47,7 +46,7 @@ pub(crate) fn prototypes(project: &Project, words: &[OsString]) -> Result<ExitCo
     let mut cargo = project.cargo();
     cargo.args(["test", "--tests", "--no-default-features", "--no-fail-fast"]);
     optimise_models(project, &mut cargo);
-    cargo.args(WHOLE.iter().chain([&IN_PART]).flat_map(|package| ["--package", package]));
+    cargo.args(WHOLE.iter().chain(&IN_PART).flat_map(|package| ["--package", package]));
     cargo.arg("--").args(words);
     if stdout().is_terminal()
         && !words.iter().any(|word| word.to_string_lossy().starts_with("--color"))

@@ -1,4 +1,4 @@
-//! What `faultline-design` has of its own. The tests of `server` cover the commands that both programs share.
+//! What `faultline-design` has of its own. The tests of `server` cover the commands that it shares with `faultline`.
 
 use std::path::Path;
 use std::process::Command;

@@ -15,17 +15,22 @@
 
   const style = new CSSStyleSheet();
   style.replaceSync(`
-    #steps { display: flex; align-items: center; gap: 12px; padding: 4px 16px; font-size: 13px; line-height: 1.4;
-      background: var(--well); color: var(--ink); border-bottom: 1px solid var(--hair) }
+    #steps { position: relative; z-index: 3; display: flex; align-items: center; gap: 12px; box-sizing: border-box;
+      min-height: 36px; padding: 3px 16px; border-bottom: 1px solid var(--hair); background: var(--well);
+      font-size: 13px; line-height: 1.4 }
     #steps[hidden], #steps [hidden] { display: none }
     #steps p { flex: 1; margin: 0 }
     #steps.failed p { color: var(--lost); font-weight: 600 }
-    #steps button { min-height: 26px; padding: 0 10px; font: inherit }`);
+    #steps button { height: 28px; min-height: 0; padding: 0 10px; font: inherit }
+    /* A page that fills the window below its masthead leaves room for the line. */
+    :root { --masthead: var(--head) }
+    #steps:not([hidden]) ~ #app { --head: calc(var(--masthead) + 36px) }
+    #app .masthead { --head: var(--masthead) }`);
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, style];
   const line = Object.assign(document.createElement("aside"), { id: "steps", ariaLabel: "The build", hidden: true });
   const status = Object.assign(document.createElement("p"), { role: "status" });
   const reload = Object.assign(document.createElement("button"), { textContent: "Reload" });
-  const hide = Object.assign(document.createElement("button"), { textContent: "Hide", hidden: !own });
+  const hide = Object.assign(document.createElement("button"), { textContent: "Hide" });
   line.append(status, reload, hide);
   document.body.prepend(line);
   reload.onclick = () => location.reload();
@@ -75,6 +80,7 @@
     }
     line.classList.toggle("failed", isStopped || inState("failed").length > 0);
     reload.hidden = isStopped || !newer();
+    hide.hidden = Boolean(waiting);
     line.hidden = !text || self !== top || (!waiting && sessionStorage.getItem(HIDDEN) === text);
   }
 

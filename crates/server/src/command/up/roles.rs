@@ -24,7 +24,7 @@ use serde::{Deserialize, Serialize};
 use super::design::Part;
 use super::http::{Client, RECORD_BYTES, Ticket, record, request};
 use super::station::{Station, lock};
-use crate::command::serve::Serve;
+use crate::command::Serve;
 
 /// The job of one process.
 #[derive(Clone, Debug, Serialize, Deserialize)]
