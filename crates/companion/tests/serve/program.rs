@@ -2,14 +2,19 @@
 
 use std::io::{BufRead, BufReader, Read};
 use std::net::{SocketAddr, TcpListener};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStderr, Command, Output, Stdio};
 
 use super::client::{ask, get};
 use super::fixture::Folder;
 
+/// Cargo's variable for this path has a hyphen, so the shell of `xtask/models-rustc` drops it.
+pub fn path() -> PathBuf {
+    std::env::current_exe().unwrap().parent().unwrap().with_file_name("faultline-companion")
+}
+
 fn companion(arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_faultline-companion"));
+    let mut command = Command::new(path());
     // No test keeps its chat among the data of whoever runs it.
     command.args(arguments).env("FAULTLINE_HISTORY", "memory").stdin(Stdio::null());
     command

@@ -58,7 +58,7 @@ async fn until(holds: impl Fn() -> bool) {
 }
 
 async fn process() -> (SocketAddr, Child) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_faultline-companion"));
+    let mut command = Command::new(crate::program::path());
     command.args(["origin", "--listen", "127.0.0.1:0"]).stdout(Stdio::piped()).kill_on_drop(true);
     let (mut child, mut line) = (command.spawn().unwrap(), String::new());
     BufReader::new(child.stdout.as_mut().unwrap()).read_line(&mut line).await.unwrap();
