@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::Result;
+use start::testing::NETWORK;
 
 use super::{Context, Outcome, is_ci, one_case};
 use crate::project::PINNED_RUST;
@@ -81,7 +82,7 @@ pub fn clippy_native(context: &Context<'_>) -> Result<Outcome> {
         context
             .tools
             .command("cargo")
-            .args(["clippy", "--workspace", "--all-targets", "--keep-going", "--"])
+            .args(["clippy", "--workspace", "--all-targets", NETWORK, "--keep-going", "--"])
             .args(DENY),
     )
 }

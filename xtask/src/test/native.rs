@@ -89,7 +89,8 @@ const LONG_IN_ONE_LAB: [&str; 4] = [
 const NEED_ENGINE: [&str; 5] = ["all", "own_protocol", "own-protocol", "script", "scripts"];
 
 /// The parts of the product by their folders, for the summary. The first that fits counts.
-const PARTS: [(&str, &str); 13] = [
+const PARTS: [(&str, &str); 14] = [
+    ("prototypes/", "prototypes"),
     ("crates/kernel/", "kernel"),
     ("crates/libs/", "libraries"),
     ("crates/text/", "libraries"),
@@ -110,6 +111,7 @@ pub fn models(context: &Context<'_>, subcommand: &str) -> Command {
     let mut cargo = context.tools.command("cargo");
     cargo.args([subcommand, "--workspace"]);
     testing::optimise_models(context.project, &mut cargo);
+    cargo.args((!follows_cargo_test()).then_some(testing::NETWORK));
     let tested = testing::WHOLE.iter().filter(|_| follows_cargo_test());
     cargo.args(NO_MODELS.iter().chain(tested).flat_map(|package| ["--exclude", package]));
     cargo

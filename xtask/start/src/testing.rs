@@ -11,7 +11,8 @@ use crate::project::{PINNED_RUST, Project};
 use crate::run;
 
 /// The packages of which a plain `cargo test` runs every test that needs no other server.
-pub const WHOLE: [&str; 10] = [
+pub const WHOLE: [&str; 11] = [
+    "prototypes",
     "kernel",
     // Hash ring and Snowflake.
     "placements",
@@ -30,6 +31,9 @@ pub const WHOLE: [&str; 10] = [
 /// Without their default features, these chapters have only their first labs.
 const IN_PART: [&str; 2] = ["labs_sharding", "labs_transactions"];
 
+/// Has a cargo command compile the prototypes with sockets too.
+pub const NETWORK: &str = "--features=prototypes/network";
+
 /// Has a cargo command compile the models with optimisation.
 pub fn optimise_models(project: &Project, cargo: &mut Command) {
     cargo.args(["--config", "xtask/optimised.toml"]);
@@ -44,7 +48,7 @@ pub fn optimise_models(project: &Project, cargo: &mut Command) {
 /// Runs the tests of the prototypes. Each test program gets the `words`.
 pub(crate) fn prototypes(project: &Project, words: &[OsString]) -> Result<ExitCode> {
     let mut cargo = project.cargo();
-    cargo.args(["test", "--tests", "--no-default-features", "--no-fail-fast"]);
+    cargo.args(["test", "--tests", "--no-default-features", NETWORK, "--no-fail-fast"]);
     optimise_models(project, &mut cargo);
     cargo.args(WHOLE.iter().chain(&IN_PART).flat_map(|package| ["--package", package]));
     cargo.arg("--").args(words);
@@ -101,7 +105,7 @@ impl Counts {
         let Self { passed, failed, ignored } = self;
         let verdict = if has_succeeded { "" } else { "FAILED: " };
         format!(
-            "These are the tests of the kernel, hash ring, Snowflake, blocking queue, two-phase commit, real chat and proxy.\n\
+            "These are the tests of the kernel, the eight prototypes, and their full versions.\n\
              {verdict}{passed} passed, {failed} failed, {ignored} skipped\n\
              `cargo xtask test` adds the other labs, and the golden traces and stories of all labs."
         )

@@ -1,0 +1,82 @@
+//! The programs as a reader runs them.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+/// Each program, and words of its output that it has computed.
+const PROGRAMS: &[(&str, &[&str])] = &[
+    (
+        env!("CARGO_BIN_EXE_threads"),
+        &["4 processes    41538 primes", "After a process it is 0", "After a thread it is 1"],
+    ),
+    (env!("CARGO_BIN_EXE_blocking_queue"), &["put 5", "got 5", "0 items are left"]),
+    (
+        env!("CARGO_BIN_EXE_two_phase_commit"),
+        &["riders: Prepared, 0 free", "dishes: Abort, 1 free\n  riders: Refused, 0 free"],
+    ),
+    (
+        env!("CARGO_BIN_EXE_snowflake"),
+        &["<< 17 | 7 << 12 | 4095", "It has made 4096", "on shard 1: Hello from Lea"],
+    ),
+    (env!("CARGO_BIN_EXE_hash_ring"), &["10000 keys on 1000 shards", "Add 50 shards: "]),
+    #[cfg(feature = "network")]
+    (
+        env!("CARGO_BIN_EXE_websocket_echo"),
+        &["101 Switching Protocols", "received the text \"Hello\"", "received a close"],
+    ),
+    #[cfg(feature = "network")]
+    (env!("CARGO_BIN_EXE_chat"), &[r#"Ada gets  {"ack":2}"#, r#""offset":3"#]),
+    #[cfg(feature = "network")]
+    (env!("CARGO_BIN_EXE_cdn"), &["edge; hit       the origin's response number 3"]),
+];
+
+/// How many of them need only the standard library.
+const PLAIN: usize = 5;
+
+const FOLDER: &str = env!("CARGO_MANIFEST_DIR");
+
+fn name(program: &str) -> &str {
+    Path::new(program).file_stem().unwrap().to_str().unwrap()
+}
+
+#[test]
+fn each_plays_its_scenario() {
+    // The crash of a child may leave a core dump.
+    let folder = tempfile::tempdir().unwrap();
+    for (program, expected) in PROGRAMS {
+        let output = Command::new(program).current_dir(&folder).output().unwrap();
+        let text = String::from_utf8(output.stdout).unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        assert!(expected.iter().all(|words| text.contains(words)), "{text}");
+    }
+}
+
+/// Without an option, `rustc` reads the edition of 2015.
+#[test]
+fn five_build_with_rustc_alone() {
+    let folder = tempfile::tempdir().unwrap();
+    for (program, _) in &PROGRAMS[..PLAIN] {
+        let mut rustc = Command::new("rustc");
+        rustc.args([&format!("{FOLDER}/{}.rs", name(program)), "--emit=metadata", "-Dwarnings"]);
+        let output = rustc.arg("--out-dir").arg(folder.path()).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    }
+}
+
+#[test]
+fn each_names_its_command_its_limits_and_its_full_version() {
+    for (nth, (program, _)) in PROGRAMS.iter().enumerate() {
+        let source = fs::read_to_string(format!("{FOLDER}/{}.rs", name(program))).unwrap();
+        let line = |start| source.lines().find_map(|line| line.strip_prefix(start)).expect(start);
+        let features = if nth < PLAIN { "" } else { " --features network" };
+        assert_eq!(
+            line("//! Run: "),
+            format!("`cargo run -p prototypes --bin {}{features}`", name(program))
+        );
+        assert!(line("//! Left out: ").ends_with('.'));
+        for path in line("//! Full version: ").split('`').skip(1).step_by(2) {
+            assert!(Path::new(FOLDER).join("..").join(path).is_file(), "{path}");
+        }
+    }
+}

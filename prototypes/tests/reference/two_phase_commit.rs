@@ -1,0 +1,131 @@
+//! The plain coordinator and participants against the model of the lab.
+
+#[allow(dead_code, reason = "`programs` runs its `main`")]
+#[path = "../../two_phase_commit.rs"]
+mod prototype;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use fastrand::Rng;
+use kernel::{Class, Deed, Run, Span, Time};
+use lab_kit::testing::{Driver, broken};
+use labs_transactions::shop::Outcome;
+use labs_transactions::two_phase_commit::TwoPhaseCommit;
+use labs_transactions::two_phase_commit::journal::{Disk, Store};
+use labs_transactions::two_phase_commit::participant::Job;
+use labs_transactions::two_phase_commit::protocol::Memory;
+use prototype::{Coordinator, Participant, Record};
+
+const LAB: Driver<TwoPhaseCommit> = Driver::NEW;
+
+/// Both shops, with so many dishes and riders. No rider comes back.
+fn shops(dishes: u32, riders: u32, seed: u64) -> (Run, [Participant; 2]) {
+    let run = LAB.run(LAB.recipe(&format!(
+        "dishes=1&stock={dishes}&riders={riders}&at-once=1&order-every=0&back-after=0&refusals=0&repair=0&seed={seed}"
+    )));
+    (run, [dishes, riders].map(|free| Participant { free, log: BTreeMap::new() }))
+}
+
+fn act(run: &mut Run, action: &str) {
+    run.take(Deed::Say(action.into())).unwrap();
+}
+
+fn wait(run: &mut Run) {
+    run.advance(run.playhead().at + Span::secs(30), u64::MAX);
+}
+
+fn lose_all_messages(run: &mut Run) {
+    while let Some(nth) = run.offers().events.iter().position(|event| event.class == Class::Message)
+    {
+        run.take(Deed::Drop(nth as u32)).unwrap();
+    }
+}
+
+fn stores(run: &Run) -> [&Store; 2] {
+    [1, 2].map(|node| match &LAB.state(run).servers[node].disk {
+        Disk::Service(store) => store,
+        other => panic!("{other:?} is no participant"),
+    })
+}
+
+/// The disk cannot tell: under presumed abort, the model does not force the record of an abort.
+fn in_doubt(run: &Run) -> [bool; 2] {
+    [1, 2].map(|node| match &LAB.state(run).servers[node].memory {
+        Some(Memory::Service(memory)) => memory.job(1).is_some_and(Job::is_in_doubt),
+        other => panic!("{other:?} is no running participant"),
+    })
+}
+
+fn assert_same_stock(run: &Run, plain: &[Participant; 2], seed: u64) {
+    let left =
+        stores(run).map(|store| store.table.left.iter().map(|units| *units as u32).sum::<u32>());
+    assert_eq!(plain.each_ref().map(|it| it.free), left, "seed {seed}");
+    assert_eq!(broken(run), [""; 0], "seed {seed}");
+}
+
+#[test]
+fn the_same_orders_commit_until_dishes_or_riders_run_out() {
+    for seed in 0..30 {
+        let mut rng = Rng::with_seed(seed);
+        let (mut run, mut plain) = shops(rng.u32(..5), rng.u32(..5), seed);
+        let mut coordinator = Coordinator::default();
+        for order in 1..=6 {
+            act(&mut run, "order ramen");
+            wait(&mut run);
+            coordinator.run(order.into(), &mut plain);
+            let is_committed = coordinator.decision(order.into()) == Record::Commit;
+            for store in stores(&run) {
+                assert_eq!(
+                    store.outcome(order) == Some(Outcome::Commit),
+                    is_committed,
+                    "seed {seed}"
+                );
+            }
+            assert_same_stock(&run, &plain, seed);
+        }
+    }
+}
+
+/// The model's coordinator crashes after each step in turn, with or without its last messages. The prototype starts
+/// from the same logs.
+#[test]
+fn after_a_crash_of_the_coordinator_both_block_and_then_recover_alike() {
+    let mut seen = BTreeSet::new();
+    for (seed, steps) in (0..4).flat_map(|seed| (1..25).map(move |steps| (seed, steps))) {
+        let (mut run, mut plain) = shops(2, 2, seed);
+        act(&mut run, "order ramen");
+        run.advance(Time::END, steps);
+        act(&mut run, "crash 0");
+        if seed % 2 == 1 {
+            lose_all_messages(&mut run);
+        }
+        wait(&mut run);
+
+        let Disk::Coordinator(ledger) = &LAB.state(&run).servers[0].disk else { unreachable!() };
+        let mut coordinator = Coordinator::default();
+        let is_decided = ledger.line(1).and_then(|line| line.decided) == Some(Outcome::Commit);
+        coordinator.log.extend(is_decided.then_some((1, Record::Commit)));
+        for ((participant, store), is_in_doubt) in
+            plain.iter_mut().zip(stores(&run)).zip(in_doubt(&run))
+        {
+            let has_committed = store.outcome(1) == Some(Outcome::Commit);
+            if store.is_prepared(1) || has_committed {
+                assert!(participant.prepare(1));
+            }
+            if has_committed {
+                participant.finish(1, Record::Commit);
+            }
+            participant.recover(1, None);
+            let is_blocked = participant.log.get(&1) == Some(&Record::Prepared);
+            assert_eq!(is_blocked, is_in_doubt, "seed {seed}, {steps} steps");
+            seen.insert((is_blocked, is_decided));
+        }
+
+        act(&mut run, "restart 0");
+        wait(&mut run);
+        plain.iter_mut().for_each(|participant| participant.recover(1, Some(&coordinator)));
+        assert_eq!(in_doubt(&run), [false; 2], "seed {seed}, {steps} steps");
+        assert_same_stock(&run, &plain, seed);
+    }
+    assert!(seen.contains(&(true, false)) && seen.contains(&(true, true)), "{seen:?}");
+}
