@@ -31,7 +31,9 @@ fn main() -> io::Result<()> {
     let out = env::var_os("OUT_DIR").expect("cargo names a folder for the output");
     let (cards, lines) = gather()?;
     fs::write(Path::new(&out).join("cards.txt"), cards)?;
-    fs::write(Path::new(&out).join("code.rs"), code()?)?;
+    let (slugs, code) = code()?;
+    fs::write(Path::new(&out).join("code_slugs.rs"), format!("&{slugs:?}"))?;
+    fs::write(Path::new(&out).join("code.rs"), format!("&[{}]", code.join(",\n")))?;
     fs::write(Path::new(&out).join("lines.txt"), lines)
 }
 
@@ -57,8 +59,8 @@ fn gather() -> io::Result<(String, String)> {
     Ok((cards, lines))
 }
 
-/// The sections “The code”, as the expression that `src/tabs/code/mod.rs` includes.
-fn code() -> io::Result<String> {
+/// The labs that have a section “The code”, and the expressions that `src/tabs/code/mod.rs` includes.
+fn code() -> io::Result<(Vec<String>, Vec<String>)> {
     let read = |path: &str| {
         watch(path).and_then(|()| fs::read_to_string(path)).map_err(|why| format!("{path}: {why}"))
     };
@@ -67,12 +69,12 @@ fn code() -> io::Result<String> {
         let file = lab.join("code.md");
         if file.exists() {
             match generate::code(&slug, &fs::read_to_string(&file)?, read) {
-                Ok(code) => all.push(code),
+                Ok(code) => all.push((slug, code)),
                 Err(why) => println!("cargo::error={}: {why}", file.display()),
             }
         }
     }
-    Ok(format!("&[{}]", all.join(",\n")))
+    Ok(all.into_iter().unzip())
 }
 
 /// The folders of all chapters, each with the slug that a lab in it has.

@@ -35,6 +35,7 @@ const INPUTS: [&str; 21] = [
     "crates/widgets",
     "docs",
     "examples",
+    "prototypes",
     "index.html",
     "package-lock.json",
     "src",

@@ -12,6 +12,7 @@ use crate::share::{Embed, Wanted, closing, lab_tools};
 use crate::shell::help::help;
 use crate::shell::masthead::lab_masthead;
 use crate::shell::theme::ThemeSwitch;
+use crate::tabs::code::has_code;
 use crate::terms;
 use crate::ui::hear::on_click;
 use crate::ui::still::{Part, draw_story, still_by};
@@ -171,6 +172,12 @@ impl LabPage {
             self.laws().into(),
             below_laws(settings).into(),
         ];
+        if has_code(lab) {
+            let read = tag!(button, class: "place")
+                .clicked(ctx.link().callback(|_| PageMsg::ReadCode))
+                .text("Read the code →");
+            parts.push(tag!(div, class: "read-code").child(read).into());
+        }
         if let Some(own) = self.own_side(ctx, session) {
             // The column keeps its place among the parts, and so its state, when the line is left.
             let is_led = self.guide.mode() != Mode::Free;

@@ -127,6 +127,8 @@ pub enum PageMsg {
     Told(Option<Told>),
     /// A saved run is to be opened.
     Open(String),
+    /// The lesson is wanted, at its section “The code”.
+    ReadCode,
     /// Another tab is wanted.
     Choose(Tab),
     /// A tab that was on its way is here.
@@ -298,6 +300,10 @@ impl LabPage {
             PageMsg::Story(wish) => self.tell(ctx, wish),
             PageMsg::Side(request) => self.grant_side(ctx, request),
             PageMsg::Choose(tab) => self.choose(ctx, tab),
+            PageMsg::ReadCode => {
+                self.choose(ctx, Tab::Lesson);
+                self.wanted = Some(crate::tabs::code::ID);
+            }
             PageMsg::Check(wish) => {
                 self.grant(wish);
                 self.renew(ctx);

@@ -31,7 +31,7 @@ pub fn lesson(lab: LabRef) -> Html {
         .child(list("When not to", lesson.when_not))
         .child(list("What can go wrong", lesson.wrong))
         .child(list("Trade-offs", lesson.trade_offs))
-        .maybe(code(lab, &terms))
+        .maybe(code(lab))
         .child(list("Modelled here", lesson.modelled))
         .child(list("Not modelled", lesson.not_modelled))
         .child(afterwards(lab, &terms))

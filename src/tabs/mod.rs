@@ -1,7 +1,7 @@
 //! The tabs below a lab's picture.
 
 pub mod check;
-mod code;
+pub mod code;
 mod illustration;
 pub mod lesson;
 pub mod many;

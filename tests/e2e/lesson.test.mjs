@@ -1,5 +1,6 @@
 // The story's pictures in a lesson, and its code.
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
@@ -48,13 +49,23 @@ test("on a dark phone a picture has a name, fits, and takes no focus", async () 
   await close();
 });
 
-for (const slug of ["hash-ring", "snowflake", "two-phase-commit", "blocking-queue", "chat", "cdn"]) {
-  test(`the code of ${slug} has a note for each marked line, and a note leads to its failure`, async () => {
+const FIRST_LABS = ["hash-ring", "snowflake", "two-phase-commit", "blocking-queue", "chat", "cdn"];
+
+for (const slug of [...FIRST_LABS, "blog", "threads", "websocket"]) {
+  test(`one press in Play leads to the code of ${slug}, and a note leads to its failure`, async () => {
     const { page, complaints, close } = await newTab();
     await openLesson(page, slug);
-    await page.getByRole("heading", { name: "The code", exact: true }).waitFor();
-    const lines = (await page.locator(".excerpt pre").allTextContents()).join("").trim().split("\n");
-    assert.ok(lines.length >= 20 && lines.length <= 50, `${lines.length} lines`);
+    await page.getByRole("tab", { name: "Play" }).click();
+    await page.getByRole("button", { name: "Read the code" }).click();
+    const excerpt = page.locator(".excerpt > .listing");
+    const lines = (await excerpt.textContent()).trim().split("\n");
+    assert.ok(lines.length >= 18 && lines.length <= 30, `${lines.length} lines`);
+    const { y, height } = await excerpt.boundingBox();
+    assert.ok(y > 0 && y + height / 2 < page.viewportSize().height, `it begins at ${y}`);
+    // The page shows the file as it is, and the command that it names.
+    const file = await readFile(new URL(`../../${await page.locator(".excerpt small").textContent()}`, import.meta.url));
+    assert.equal(await page.locator(".excerpt details .listing").textContent(), `${file}`);
+    assert.ok(file.includes(`\`${await page.locator(".excerpt .command").textContent()}\``));
     const links = page.locator(".excerpt-note > a");
     assert.equal(await links.count(), await page.locator(".excerpt mark").count());
     await links.last().click();
@@ -67,11 +78,13 @@ for (const slug of ["hash-ring", "snowflake", "two-phase-commit", "blocking-queu
   });
 }
 
-test("on a phone the code scrolls within its box, and is legible in both themes", async () => {
+test("on a phone the code wraps, and is legible in both themes", async () => {
   const { page, close } = await newTab({ viewport: { width: 390, height: 844 } });
   await openLesson(page, "blocking-queue");
   assert.match(await page.locator(".excerpt mark").first().textContent(), /^ +while /);
+  await page.getByText("The whole program").click();
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+  assert.ok(await page.locator(".listing").evaluateAll((all) => all.every((it) => it.scrollWidth <= it.clientWidth)));
   for (const colorScheme of ["light", "dark"]) {
     await page.emulateMedia({ colorScheme });
     assert.deepEqual(await violations(page, ".excerpt"), []);

@@ -1,15 +1,13 @@
 //! A part of `build.rs`: turns a lab's `code.md` into a constant. CONTRIBUTING.md describes that file.
 //!
-//! Lines are named by their first words and not by numbers, so other edits of the source do not move them. The
-//! source is formatted by rustfmt, so indentation tells where a statement ends.
+//! Lines are named by their first words and not by numbers, so other edits of the program do not move them. The
+//! program is formatted by rustfmt, so indentation tells where a function ends.
 
-use std::ops::Range;
+const KEYWORDS: &str = "as async await break const continue else enum false fn for if impl in let loop match move \
+    mut pub return self static struct true type use while";
 
-/// What stands for omitted lines.
-const GAP: &str = "// …";
-
-const KEYWORDS: &str = "as break const continue else false fn for if impl in let loop match move mut pub return \
-    self super true use while";
+/// The spaces of one level of indentation.
+const LEVEL: usize = 4;
 
 /// The expression of a `Code`. `read` gets a path from the root of the workspace.
 pub fn code(
@@ -18,31 +16,31 @@ pub fn code(
     read: impl Fn(&str) -> Result<String, String>,
 ) -> Result<String, String> {
     let mut parts = markdown.split("\n## ");
-    let text = paragraph(parts.next().unwrap_or_default());
-    let (mut excerpts, mut number) = (String::new(), 0);
-    for part in parts {
-        let mut parts = part.split("\n### ");
-        let head = parts.next().unwrap_or_default();
-        let (title, path) = (heading(head), field(head, "File")?);
-        let lines = cut(&read(path)?, head).map_err(|why| format!("{path}: {why}"))?;
-        let mut html: Vec<_> = lines.iter().map(|line| highlight(line) + "\n").collect();
-        let mut notes = String::new();
-        for note in parts {
-            number += 1;
-            let at = statement(&lines, field(note, "Line")?)?.start;
-            html[at] = format!("<mark data-note={number}>{}</mark>", html[at]);
-            let (failure, text, scene) = (heading(note), paragraph(note), field(note, "Run")?);
-            let step: u64 = field(note, "Step")?.parse().map_err(|_| "a step is a number")?;
-            notes += &format!(
-                "Note {{ number: {number}, text: {text:?}, failure: {failure:?}, scene: {scene:?}, step: {step} }},"
-            );
-        }
-        let html = html.concat();
-        excerpts += &format!(
-            "Excerpt {{ title: {title:?}, path: {path:?}, html: {html:?}, notes: &[{notes}] }},"
+    let head = parts.next().unwrap_or_default();
+    let (text, path) = (paragraph(head), field(head, "File")?);
+    let source = read(path)?;
+    let program: Vec<_> = source.lines().collect();
+    let command = program.iter().find_map(|line| line.strip_prefix("//! Run: "));
+    let command = command.ok_or_else(|| format!("{path} needs `//! Run: …`"))?.trim_matches('`');
+    let functions = fields(head, "Show").map(|start| function(&program, start));
+    let lines = functions.collect::<Result<Vec<_>, _>>()?.join(&"");
+    let mut excerpt: Vec<_> = lines.iter().map(|line| html(line, None)).collect();
+    let mut notes = String::new();
+    for (number, note) in (1..).zip(parts) {
+        let at = position(&lines, field(note, "Line")?)?;
+        excerpt[at] = html(lines[at], Some(number));
+        let (failure, text, scene) = (heading(note), paragraph(note), field(note, "Run")?);
+        let step: u64 = field(note, "Step")?.parse().map_err(|_| "a step is a number")?;
+        notes += &format!(
+            "Note {{ text: {text:?}, failure: {failure:?}, scene: {scene:?}, step: {step} }},"
         );
     }
-    Ok(format!("Code {{ slug: {slug:?}, text: {text:?}, excerpts: &[{excerpts}] }}"))
+    let (excerpt, length) = (excerpt.concat(), program.len());
+    let program: String = program.iter().map(|line| html(line, None)).collect();
+    Ok(format!(
+        "Code {{ slug: {slug:?}, text: {text:?}, path: {path:?}, command: {command:?}, excerpt: {excerpt:?}, \
+         notes: &[{notes}], program: {program:?}, length: {length} }}"
+    ))
 }
 
 fn heading(part: &str) -> &str {
@@ -64,73 +62,40 @@ fn field<'a>(part: &'a str, name: &str) -> Result<&'a str, String> {
     fields(part, name).next().ok_or_else(|| format!("“{}” needs `- {name}: …`", heading(part)))
 }
 
-/// The lines that an excerpt shows, without the source's comments.
-fn cut(source: &str, excerpt: &str) -> Result<Vec<String>, String> {
-    let source = source.lines().filter(|line| !line.trim_start().starts_with("//"));
-    let source: Vec<_> = source.map(str::to_owned).collect();
-    let (mut lines, mut end) = (Vec::new(), None);
-    for start in fields(excerpt, "Show") {
-        let range = statement(&source, start)?;
-        if end.replace(range.end) != Some(range.start) {
-            if !lines.is_empty() {
-                lines.push(String::new());
-            }
-            if function(&source[range.start]).is_none() {
-                let name = source[..range.start].iter().rev().find_map(|line| function(line));
-                lines.extend(name.map(|name| format!("// In {name}():")));
-            }
-        }
-        let depth = indent(&source[range.start]);
-        let mut shown: Vec<_> =
-            source[range].iter().map(|it| it.get(depth..).unwrap_or_default().to_owned()).collect();
-        fold_parameters(&mut shown);
-        lines.extend(shown);
-    }
-    for start in fields(excerpt, "Omit") {
-        let range = statement(&lines, start)?;
-        let gap = " ".repeat(indent(&lines[range.start])) + GAP;
-        lines.splice(range, [gap]);
-    }
-    lines.dedup_by(|one, other| one == other && one.ends_with(GAP));
-    Ok(lines)
-}
-
-/// The name of the function that begins in a line.
-fn function(line: &str) -> Option<&str> {
-    line.split_once("fn ")?.1.split(['(', '<']).next()
-}
-
-/// Writes `(…)` for a function's parameters, if each of them takes a line.
-fn fold_parameters(lines: &mut Vec<String>) {
-    if function(&lines[0]).is_some()
-        && lines[0].ends_with('(')
-        && let Some(last) = lines.iter().position(|line| line.starts_with(')'))
-    {
-        let folded = format!("{}…{}", lines[0], lines[last]);
-        lines.splice(..=last, [folded]);
-    }
-}
-
-/// The one function, statement or match arm that begins so.
-fn statement(lines: &[String], start: &str) -> Result<Range<usize>, String> {
+/// The one line that begins so.
+fn position(lines: &[&str], start: &str) -> Result<usize, String> {
     let found: Vec<_> =
         (0..lines.len()).filter(|at| lines[*at].trim_start().starts_with(start)).collect();
-    let [first] = found[..] else {
-        return Err(format!("one line must begin with `{start}`, but {} do", found.len()));
-    };
-    let (depth, mut end) = (indent(&lines[first]), first + 1);
-    for (at, line) in lines.iter().enumerate().skip(first + 1).filter(|it| !it.1.is_empty()) {
-        let is_bracket = line.trim_start().starts_with(['{', '}', ')', ']']);
-        if indent(line) < depth || (indent(line) == depth && !is_bracket) {
-            break;
-        }
-        end = at + 1;
+    match found[..] {
+        [at] => Ok(at),
+        _ => Err(format!("one line must begin with `{start}`, but {} do", found.len())),
     }
-    Ok(first..end)
+}
+
+/// The function that begins so, with its doc comment, and without the indentation of its `impl`.
+fn function<'a>(lines: &[&'a str], start: &str) -> Result<Vec<&'a str>, String> {
+    let at = position(lines, start)?;
+    let depth = indent(lines[at]);
+    let comment = lines[..at].iter().rev().take_while(|line| line.trim_start().starts_with("///"));
+    let end = lines[at..].iter().position(|line| line.get(depth..) == Some("}"));
+    let end = at + end.ok_or_else(|| format!("`{start}` begins no function"))?;
+    let shown = &lines[at - comment.count()..=end];
+    Ok(shown.iter().map(|line| line.get(depth..).unwrap_or_default()).collect())
 }
 
 fn indent(line: &str) -> usize {
     line.len() - line.trim_start().len()
+}
+
+/// A line as a block that wraps at its own depth. Its spaces stay in it, for those who copy the text.
+fn html(line: &str, note: Option<usize>) -> String {
+    let (spaces, code) = line.split_at(indent(line));
+    let (name, number) = match note {
+        Some(number) => ("mark", format!(" data-note={number}")),
+        None => ("span", String::new()),
+    };
+    let (depth, code) = (spaces.len() / LEVEL, highlight(code));
+    format!("<{name}{number} style=--depth:{depth}><i>{spaces}</i>{code}\n</{name}>")
 }
 
 /// A line of Rust as HTML.
@@ -165,40 +130,38 @@ fn token(text: &str) -> (usize, Option<&'static str>) {
 mod tests {
     use super::*;
 
-    const SOURCE: &str = "impl A {
-    fn put(
-        item: u8,
-    ) -> u8 {
-        // Why.
+    const SOURCE: &str = "//! Run: `run it`
+impl A {
+    /// Why.
+    fn put(item: u8) {
         if a {
             b();
-        } else {
-            b();
         }
-        log();
+        b();
 
-        item
+        log();
     }
 
     fn get() {}
 }";
 
     #[test]
-    fn whole_statements_are_shown_and_each_gap_is_marked() {
-        let excerpt = "- Show: `fn put`\n- Show: `fn get`\n- Omit: `if a`\n- Omit: `log`";
-        let expected = "fn put(…) -> u8 {\n    // …\n\n    item\n}\n\nfn get() {}";
-        assert_eq!(cut(SOURCE, excerpt).unwrap().join("\n"), expected);
-        assert_eq!(cut(SOURCE, "- Show: `log`").unwrap(), ["// In put():", "log();"]);
+    fn a_function_is_shown_whole_with_its_comment() {
+        let expected = "/// Why.\nfn put(item: u8) {\n    if a {\n        b();\n    }\n    b();\n\n    log();\n}";
+        let lines: Vec<_> = SOURCE.lines().collect();
+        assert_eq!(function(&lines, "fn put").unwrap().join("\n"), expected);
+        assert!(function(&lines, "fn get").unwrap_err().ends_with("begins no function"));
     }
 
     #[test]
     fn a_note_needs_exactly_one_line_that_is_shown() {
         let with_line = |line: &str| {
-            let excerpt =
-                "# The code\n## Put\n- File: a\n- Show: fn put\n### Fails\n- Run: r\n- Step: 1";
-            code("a", &format!("{excerpt}\n- Line: {line}"), |_| Ok(SOURCE.to_owned()))
+            let file = "# The code\n- File: a\n- Show: fn put\n## Fails\n- Run: r\n- Step: 1";
+            code("a", &format!("{file}\n- Line: {line}"), |_| Ok(SOURCE.to_owned()))
         };
-        assert!(with_line("log").unwrap().contains("<mark data-note=1>    log();"));
+        let code = with_line("log").unwrap();
+        assert!(code.contains("<mark data-note=1 style=--depth:1><i>    </i>log();"));
+        assert!(code.contains("command: \"run it\""));
         assert!(with_line("b()").unwrap_err().ends_with("but 2 do"));
         assert!(with_line("fn get").unwrap_err().ends_with("but 0 do"));
     }

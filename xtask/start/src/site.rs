@@ -22,6 +22,7 @@ const INPUTS: &[&str] = &[
     "THIRD-PARTY.txt",
     "docs",
     "examples",
+    "prototypes",
     "src",
     "style",
     "static",

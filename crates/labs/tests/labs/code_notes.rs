@@ -18,7 +18,7 @@ fn the_run_of_each_note_fails_until_it_is_fixed(entry: &'static Entry) -> Vec<Re
     let file = format!("src/{}/code.md", entry.card.slug.replace('-', "_"));
     let mut chapters = fs::read_dir(CHAPTERS).expect("the chapters are there").flatten();
     let text = chapters.find_map(|it| fs::read_to_string(it.path().join(&file)).ok());
-    text.unwrap_or_default().split("\n### ").skip(1).map(|note| check(entry, note)).collect()
+    text.unwrap_or_default().split("\n## ").skip(1).map(|note| check(entry, note)).collect()
 }
 
 fn check(entry: &Entry, note: &str) -> Result<(), String> {
