@@ -1,7 +1,8 @@
 //! A bounded blocking queue: the fast side waits for the slow side.
 //!
-//! `put` blocks while the queue is full, and `get` blocks while it is empty. One `Mutex` guards the items.
-//! A `Condvar` lets a thread sleep until another thread signals it. `wait` releases the lock meanwhile.
+//! `put` blocks while the queue is full, and `get` blocks while it is empty. One `Mutex` guards the
+//! items. A `Condvar` lets a thread sleep until another thread signals it. `wait` releases the lock
+//! meanwhile.
 //!
 //! Run: `cargo run -p prototypes --bin blocking_queue`
 //! Left out: timeouts, closing the queue, and a lock for each end.

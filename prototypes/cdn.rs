@@ -1,10 +1,10 @@
 //! A CDN's edge: a caching proxy in front of a slow origin.
 //!
-//! The first request for a path is a miss, which the edge fetches from the origin. Later requests are
-//! hits, until the response's `max-age` is over or the path is purged.
+//! The first request for a path is a miss, which the edge fetches from the origin. Later requests
+//! are hits, until the response's `max-age` is over or the path is purged.
 //!
 //! Run: `cargo run -p prototypes --bin cdn --features network`
-//! Left out: eviction, revalidation, `Vary`, `Age`, cookies, streaming, POST, and a token for purges.
+//! Left out: eviction, revalidation, `Vary`, `Age`, cookies, streaming, and a token for purges.
 //! Full version: `crates/companion/src/edge/mod.rs`
 
 use std::collections::HashMap;
@@ -62,7 +62,7 @@ fn ttl(response: &Response<Bytes>) -> Option<Duration> {
     (response.status() == StatusCode::OK && !forbidden).then(|| Duration::from_secs(seconds.into()))
 }
 
-/// The edge, for an origin such as `http://127.0.0.1:8000`. GET fetches a path, and DELETE purges it.
+/// The edge for an origin such as `http://127.0.0.1:8000`. GET fetches a path. DELETE purges it.
 pub fn app(origin: String) -> Router {
     let serve = async |edge: State<Arc<Edge>>, path: Uri, headers: HeaderMap| {
         let (response, status) = edge.get(path, headers).await.or(Err(StatusCode::BAD_GATEWAY))?;

@@ -1,10 +1,11 @@
 //! A chat over WebSockets: everybody in a room gets each message once, in the same order.
 //!
-//! A room is a log of messages, and a message's offset is its place in that log, from 1. A client resends
-//! a message until it is acknowledged. After a disconnect, the client names the last offset that it has.
+//! A room is a log of messages, and a message's offset is its place in that log, from 1. A client
+//! resends a message until it is acknowledged. After a disconnect, the client names the last offset
+//! that it has.
 //!
 //! Run: `cargo run -p prototypes --bin chat --features network`
-//! Left out: a disk, logins, presence, limits on the log and on slow clients, and more than one server.
+//! Left out: a disk, logins, presence, limits on the log and on slow clients, and a second server.
 //! Full version: `crates/libs/chat_room/src/room.rs`
 
 use std::collections::HashMap;

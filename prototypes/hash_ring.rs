@@ -3,7 +3,7 @@
 //! Shards and keys are hashed to positions on a ring. A key belongs to the next shard clockwise.
 //!
 //! Run: `cargo run -p prototypes --bin hash_ring`
-//! Left out: weights, zones, copying the moved keys, and a hash that is the same in every version of Rust.
+//! Left out: weights, zones, copying the moved keys, and a hash that no version of Rust changes.
 //! Full version: `crates/libs/placements/src/ring.rs`
 
 use std::collections::hash_map::DefaultHasher;

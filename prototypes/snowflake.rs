@@ -1,11 +1,11 @@
 //! Snowflake ids, and a sharded blog that sorts its posts by them.
 //!
-//! An id has 41 bits of time in milliseconds, 5 bits of worker id, and 12 bits of sequence. So each worker
-//! makes unique ids without asking another, and a newer id is a greater number.
+//! An id has 41 bits of time in milliseconds, 5 bits of worker id, and 12 bits of sequence. So each
+//! worker makes unique ids without asking another, and a newer id is a greater number.
 //!
 //! Run: `cargo run -p prototypes --bin snowflake`
 //! Left out: saving the last id across a restart, assigning worker ids, and adding a shard.
-//! Full version: `crates/libs/ids/src/id.rs`, and for the blog `crates/chapters/sharding/src/blog/model.rs`
+//! Full version: `crates/libs/ids/src/id.rs` and `crates/chapters/sharding/src/blog/model.rs`
 
 use std::collections::BTreeMap;
 use std::thread;

@@ -1,10 +1,10 @@
 //! Threads against processes: both use several cores, but only threads share memory.
 //!
-//! Threads add their results to one counter, behind a `Mutex`. A process has memory of its own, so it
-//! prints its result into a pipe. In return, the crash of a process ends no other process.
+//! Threads add their results to one counter, behind a `Mutex`. A process has memory of its own, so
+//! it prints its result into a pipe. In return, the crash of a process ends no other process.
 //!
 //! Run: `cargo run -p prototypes --bin threads`
-//! Left out: a thread pool that hands out small tasks, work that waits for I/O, and repeated timings.
+//! Left out: a thread pool with small tasks, work that waits for I/O, and repeated timings.
 //! Full version: `crates/chapters/concurrency/src/threads/job.rs`
 
 use std::ops::Range;

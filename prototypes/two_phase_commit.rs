@@ -1,7 +1,8 @@
 //! Two-phase commit: an order takes a dish and a rider, or neither.
 //!
-//! In phase one the coordinator asks each participant to prepare, and collects the votes. In phase two it
-//! logs its decision, and then announces it. A `log` stands for a file on disk, which survives a crash.
+//! In phase one the coordinator asks each participant to prepare, and collects the votes. In phase
+//! two it logs its decision, and then announces it. A `log` stands for a file on disk, which
+//! survives a crash.
 //!
 //! Run: `cargo run -p prototypes --bin two_phase_commit`
 //! Left out: the network and its timeouts, real files, concurrent orders, and trimming the logs.

@@ -1,7 +1,8 @@
 //! A WebSocket echo server, and a client for it.
 //!
-//! A WebSocket begins as an HTTP request with `Upgrade: websocket`. The server answers 101, and the TCP
-//! connection stays open. From then on, either side sends a message at any time, without a request.
+//! A WebSocket begins as an HTTP request with `Upgrade: websocket`. The server answers 101, and the
+//! TCP connection stays open. From then on, either side sends a message at any time, without a
+//! request.
 //!
 //! Run: `cargo run -p prototypes --bin websocket_echo --features network`
 //! Left out: TLS, a check of the `Origin` header, rate limits, heartbeats, and reconnecting.

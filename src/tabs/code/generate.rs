@@ -106,6 +106,13 @@ fn highlight(mut rest: &str) -> String {
         let text = rest[..length].replace('&', "&amp;").replace('<', "&lt;");
         html += &match class {
             Some(class) => format!("<span class=rust-{class}>{text}</span>"),
+            // A long chain of calls may wrap before a dot.
+            None if text == "."
+                && rest[1..].starts_with(char::is_alphabetic)
+                && !html.ends_with('.') =>
+            {
+                "<wbr>.".to_owned()
+            }
             None => text,
         };
         rest = &rest[length..];
