@@ -15,13 +15,15 @@
 
   const style = new CSSStyleSheet();
   style.replaceSync(`
-    #steps { position: relative; z-index: 3; display: flex; align-items: center; gap: 12px; box-sizing: border-box;
+    #steps { display: flex; align-items: center; gap: 12px; box-sizing: border-box;
       min-height: 36px; padding: 3px 16px; border-bottom: 1px solid var(--hair); background: var(--well);
       font-size: 13px; line-height: 1.4 }
     #steps[hidden], #steps [hidden] { display: none }
     #steps p { flex: 1; margin: 0 }
     #steps.failed p { color: var(--lost); font-weight: 600 }
     #steps button { height: 28px; min-height: 0; padding: 0 10px; font: inherit }
+    /* The link hides above the masthead, where this line is. */
+    #steps ~ #app .skip:not(:focus) { transform: translateY(-200px) }
     /* A page that fills the window below its masthead leaves room for the line. */
     :root { --masthead: var(--head) }
     #steps:not([hidden]) ~ #app { --head: calc(var(--masthead) + 36px) }
