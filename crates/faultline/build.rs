@@ -18,7 +18,7 @@ use flate2::write::GzEncoder;
 const PACK: &str = "FAULTLINE_PACK";
 
 /// What the site is made of.
-const INPUTS: [&str; 21] = [
+const INPUTS: [&str; 22] = [
     "Cargo.lock",
     "Cargo.toml",
     "THIRD-PARTY.txt",
