@@ -80,6 +80,9 @@ fn describe(context: &Context<'_>, root: &Path, target: &Path) -> Result<()> {
             cargo.args(["--bin", &program.name]);
         }
     }
+    // An earlier release has no prototypes.
+    let has_prototypes = metadata.packages.iter().any(|package| *package.name == "prototypes");
+    cargo.args(has_prototypes.then_some(start::testing::NETWORK));
     lints::reuse_clippy(context, &mut cargo)?;
     cargo
         .env("RUSTDOC", program(context, "rustdoc_json"))
