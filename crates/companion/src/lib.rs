@@ -31,11 +31,15 @@ pub use limits::Limits;
 pub use site::{PackedFile, PackedSite, Pages};
 pub use socket::SocketLimits;
 
-/// What the command `faultline ws` shares with this library. It may change in any release.
+/// What `faultline ws` shares with this library, and the released arguments of [`run_proxying`].
 #[doc(hidden)]
 pub mod internal {
     pub use crate::edge::fields::Map;
+    pub use crate::edge::pool::Pool;
+    pub use crate::edge::proxying::Proxying;
     pub use crate::edge::tunnel::is_websocket;
+    pub use crate::limits::time;
+    pub use crate::proxies::{Proxies, Trust};
 }
 
 use std::path::PathBuf;
