@@ -286,10 +286,10 @@ fn confirm(entry: &Entry, task: &Task<'_>, mut recipe: Recipe, knobs: &str) -> R
 /// Fails unless a task on a text has two solutions among the files of its lab, and the first solves it.
 fn confirm_texts(entry: &Entry, task: &Task<'_>, key: &str) -> Result<(), String> {
     let (folder, name) = match entry.card.slug {
-        "own-protocol" => (format!("own_protocol/scripts/{key}"), "solution"),
-        slug => (format!("{slug}/designs/solutions"), key),
+        "own-protocol" => (format!("chapters/own_protocol/scripts/{key}"), "solution"),
+        _ => ("design/design_catalog/designs/solutions".to_owned(), key),
     };
-    let folder = format!("{}/../chapters/{folder}", env!("CARGO_MANIFEST_DIR"));
+    let folder = format!("{}/../{folder}", env!("CARGO_MANIFEST_DIR"));
     let files = fs::read_dir(&folder).map_err(|why| format!("{folder}: {why}"))?.flatten();
     let files: Vec<_> =
         files.filter(|it| it.file_name().to_string_lossy().starts_with(name)).collect();
