@@ -21,6 +21,7 @@ mod words;
 pub use read::{Booking, Source};
 pub use shown::Shown;
 pub use stage::draw;
+#[cfg(feature = "all-labs")]
 pub(crate) use stage::over;
 pub use words::since;
 
