@@ -68,6 +68,8 @@ for (const slug of [...FIRST_LABS, "blog", "threads", "websocket"]) {
     assert.ok(file.includes(`\`${await page.locator(".excerpt .command").textContent()}\``));
     const links = page.locator(".excerpt-note > a");
     assert.equal(await links.count(), await page.locator(".excerpt mark").count());
+    // The page writes its address a moment later, and Back leads to that address.
+    await page.waitForURL(/tab=lesson/);
     await links.last().click();
     await page.getByRole("tab", { name: "Play", selected: true }).waitFor();
     await page.locator(".laws li", { hasText: ": violated" }).first().waitFor();
