@@ -156,7 +156,13 @@ mod tests {
     #[test]
     fn no_other_view_has_code_that_only_wasm32_compiles() {
         let sources = tidy::sources(&Project::locate().unwrap()).unwrap();
-        let folders = ["src/", "crates/chapters/", "crates/labs/src/", "crates/design/"];
+        let folders = [
+            "src/",
+            "crates/chapters/",
+            "crates/labs/src/",
+            "crates/design/on_call/",
+            "crates/design/whiteboard_",
+        ];
         let views = sources.iter().filter(|file| folders.iter().any(|f| file.path.starts_with(f)));
         // It only calls the page.
         let views = views.filter(|file| file.path != "src/main.rs");

@@ -90,17 +90,16 @@ mod tests {
     fn a_subset_has_its_own_tests_and_those_of_every_model() {
         let subsets = ["chapter transactions", "design"].map(|line| named(line).unwrap());
         for (source, test, expected) in [
-            ("chapters/transactions/src/lib.rs", "cluster::a", [true, false]),
-            ("labs/tests/labs/main.rs", "lab::two-phase-commit::trials::a", [true, false]),
-            ("labs/tests/labs/main.rs", "lab::cdn::trials::a", [false, false]),
-            ("lab_pages/src/main.rs", "pictures::a", [true, true]),
-            ("labs/tests/golden.rs", "a", [true, true]),
-            ("server/src/lib.rs", "command::replay::released::a", [true, true]),
-            ("server/tests/command/main.rs", "review::a", [false, true]),
-            ("design/design_sim/src/lib.rs", "saga::a", [false, true]),
+            ("crates/chapters/transactions/src/lib.rs", "cluster::a", [true, false]),
+            ("crates/labs/tests/labs/main.rs", "lab::two-phase-commit::trials::a", [true, false]),
+            ("crates/labs/tests/labs/main.rs", "lab::cdn::trials::a", [false, false]),
+            ("tools/lab_pages/src/main.rs", "pictures::a", [true, true]),
+            ("crates/labs/tests/golden.rs", "a", [true, true]),
+            ("crates/server/src/lib.rs", "command::replay::released::a", [true, true]),
+            ("crates/server/tests/command/main.rs", "review::a", [false, true]),
+            ("crates/design/design_sim/src/lib.rs", "saga::a", [false, true]),
         ] {
-            let found =
-                subsets.each_ref().map(|subset| subset.has_test(&format!("crates/{source}"), test));
+            let found = subsets.each_ref().map(|subset| subset.has_test(source, test));
             assert_eq!(found, expected, "{source} {test}");
         }
     }
