@@ -1,4 +1,4 @@
-//! A plain `cargo test`: the tests of the kernel, the four algorithms, and the real chat and proxy. They stand in their
+//! A plain `cargo test`: the tests of the kernel, the prototypes, and their full versions. They stand in their
 //! own crates, and this runs them. Cargo runs test targets by their names, so this one comes last.
 
 #[cfg(not(target_arch = "wasm32"))]

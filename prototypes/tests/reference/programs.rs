@@ -19,7 +19,10 @@ const PROGRAMS: &[(&str, &[&str])] = &[
         env!("CARGO_BIN_EXE_snowflake"),
         &["<< 17 | 7 << 12 | 4095", "It has made 4096", "on shard 1: Hello from Lea"],
     ),
-    (env!("CARGO_BIN_EXE_hash_ring"), &["10000 keys on 1000 shards", "Add 50 shards: "]),
+    (
+        env!("CARGO_BIN_EXE_hash_ring"),
+        &["10000 keys on 1000 shards", "With hash % shards: 99.", "Add 50 shards: "],
+    ),
     #[cfg(feature = "network")]
     (
         env!("CARGO_BIN_EXE_websocket_echo"),
