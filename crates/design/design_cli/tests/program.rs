@@ -25,7 +25,12 @@ fn the_command_of_the_readme_prints_the_review_beside_it() {
     let review = readme.split("```").find_map(|block| block.strip_prefix("text\n")).unwrap();
     let (code, out, _) = run(line.split('#').next().unwrap());
     let words = |text: &str| Vec::from_iter(text.split_whitespace()).join(" ");
-    assert!(code == 1 && words(&out).starts_with(&words(review)), "{code}: {out}");
+    let printed = words(&out);
+    // “…” stands for what the README leaves out.
+    let rest = review
+        .split('…')
+        .try_fold(printed.as_str(), |rest, piece| Some(rest.split_once(&words(piece))?.1));
+    assert!(code == 1 && rest.is_some(), "{code}: {out}");
 }
 
 #[test]
@@ -249,6 +254,14 @@ mod docs {
             .collect()
     }
 
+    /// The design with the one line that a `diff` block changes.
+    fn patched(design: &str, diff: &str) -> String {
+        let side = |sign: char| diff.lines().find_map(|line| line.strip_prefix(sign)).unwrap();
+        assert_eq!(diff.lines().count(), 2, "{diff}");
+        assert_eq!(design.matches(side('-')).count(), 1, "{diff}{design}");
+        design.replace(side('-'), side('+'))
+    }
+
     #[test]
     fn each_whole_example_is_a_design() {
         let mut count = 0;
@@ -264,7 +277,7 @@ mod docs {
                 }
             }
         }
-        assert!(count >= 16, "{count}");
+        assert!(count >= 10, "{count}");
     }
 
     #[test]
@@ -282,11 +295,9 @@ mod docs {
         assert_eq!(recipes.len(), expected.len());
         for (recipe, (title, slo, cause)) in recipes.into_iter().zip(expected) {
             assert_eq!(recipe.lines().next(), Some(title));
-            let [before, after] = designs(recipe)[..] else { panic!("{title} needs two designs") };
-            assert_eq!(before.lines().count(), after.lines().count(), "{title}");
-            for (old, new) in before.lines().zip(after.lines()) {
-                assert_eq!(old != new, new.ends_with("# changed"), "{new}");
-            }
+            let [("toml", before), ("diff", diff)] = Vec::from_iter(blocks(recipe))[..] else {
+                panic!("{title} needs a design and a diff")
+            };
             let goals = design_sim::judge(before).unwrap().goals;
             assert!(
                 goals
@@ -294,7 +305,7 @@ mod docs {
                     .any(|goal| goal.key == slo && !goal.is_met && goal.why.contains(cause)),
                 "{title}: {goals:?}"
             );
-            design_sim::judge(after).unwrap().assert_goals();
+            design_sim::judge(&patched(before, diff)).unwrap().assert_goals();
         }
     }
 
@@ -308,12 +319,7 @@ mod docs {
             let design = std::fs::read_to_string(&file).unwrap_or_default();
             match language {
                 "toml" => std::fs::write(&file, design + text).unwrap(),
-                "diff" => {
-                    let side =
-                        |sign| text.lines().find_map(|line| line.strip_prefix(sign)).unwrap();
-                    assert!(design.contains(side('-')), "{text}{design}");
-                    std::fs::write(&file, design.replace(side('-'), side('+'))).unwrap();
-                }
+                "diff" => std::fs::write(&file, patched(&design, text)).unwrap(),
                 "text" => {
                     for line in text.lines() {
                         assert!(words(&output).contains(&words(line)), "{line}\n{output}");

@@ -5,6 +5,7 @@ use design::{Design, Kind, Part, Product, QUORUM, Setting, Stack, Step};
 use kernel::decimal::plain;
 
 /// A row has its stacks or products, its settings, its text, and the cases that run the text.
+/// `tests/reality/README.md` says why several rows go beyond the usual advice.
 const TABLE: &str = include_str!("settings.tsv");
 const NOT_RUN: &str = "not run";
 /// Patroni accepts no shorter `ttl`.
