@@ -1,6 +1,6 @@
 //! Turns a lab's `lesson.md` into constants at build time, so the page carries no parser.
 //!
-//! `CONTRIBUTING.md` describes the format. `encoding` makes text of a file's bytes, `markdown` a tree of the text, and
+//! `docs/new-lab.md` describes the format. `encoding` makes text of a file's bytes, `markdown` a tree of the text, and
 //! `sections` cuts that at its headings. `article` writes the sections in free Markdown, and `plain` the same as plain
 //! text. `lesson` reads those of a fixed form, as `blocks`. `code` writes Rust.
 

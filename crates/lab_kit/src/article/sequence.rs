@@ -1,6 +1,6 @@
 //! What a lesson's sequence diagram shows: the messages and events of a run, with the numbers of the lesson's steps.
 //!
-//! The block `sequence` of a lesson only chooses and names them. CONTRIBUTING.md describes its lines.
+//! The block `sequence` of a lesson only chooses and names them. `docs/new-lab.md` describes its lines.
 
 use crate::Entry;
 use crate::guide::has;

@@ -45,7 +45,7 @@ pub trait Lab: Model {
     /// The released name of [`Lab::COUNTEREXAMPLES`].
     #[doc(hidden)]
     const WAYS: &'static [PinnedTrace] = Self::COUNTEREXAMPLES;
-    /// The lesson as plain text. A lab writes it in its `lesson.md`, as `CONTRIBUTING.md` describes.
+    /// The lesson as plain text. A lab writes it in its `lesson.md`, as `docs/new-lab.md` describes.
     const LESSON: Lesson;
     /// The lesson with its lists, tables, code and pictures. Without it the page shows [`Lab::LESSON`].
     #[doc(hidden)]

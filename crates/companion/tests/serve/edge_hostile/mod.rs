@@ -1,6 +1,6 @@
 //! Clients and origins that mean harm, or behave as if, around an edge in a process of its own. Contents
 //! say what they are of and are digested from end to end: whatever happens, no wrong byte is served.
-//! `docs/edge.md` has the cases as a table.
+//! `docs/edge.md` has the status codes that users can rely on.
 
 mod answers;
 mod balancing;

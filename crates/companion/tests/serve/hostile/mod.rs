@@ -1,6 +1,6 @@
 //! Clients that mean harm, or behave as if: each against a companion in a process of its own, in which
 //! somebody else talks on. After each of them the companion answers, holds no more memory than before,
-//! and every refusal had a reason. `docs/chat.md` has the cases as a table.
+//! and every refusal had a reason. `docs/chat.md` has the close codes and the limits.
 
 mod ground;
 
