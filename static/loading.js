@@ -3,6 +3,7 @@
 (() => {
   const SLOW_MS = 8000;
   const TOO_OLD = "This browser is too old for Faultline, which needs Safari 16.4, Chrome 111 or Firefox 121.";
+  const NOT_LOADED = "One of its files could not be loaded.";
   // Firefox got the first of these last, Chrome the second, and Safari the third.
   const isNewEnough = () =>
     CSS.supports("selector(:has(a))") &&
@@ -72,6 +73,18 @@
     }
   }
 
+  // Chrome may run the app's module before it reports a failed style sheet. That sheet has no rules.
+  /** @param {Element} link */
+  function hasFailed(link) {
+    try {
+      return link instanceof HTMLLinkElement && link.sheet !== null && link.sheet.cssRules.length === 0;
+      // eslint-disable-next-line no-unused-vars -- ES2017 needs a name for the error.
+    } catch (error) {
+      // The sheet is still loading.
+      return false;
+    }
+  }
+
   if (location.protocol === "file:") {
     say("Browsers run it only from a web server, and not from a file. In this folder, run “python3 -m http.server” or “faultline serve --site .”.");
   } else if (!window.CSS || !isNewEnough()) {
@@ -93,7 +106,7 @@
   addEventListener("error", (event) => {
     const { target, filename, message } = event;
     if (target instanceof HTMLScriptElement ? target.type === "module" : target instanceof HTMLLinkElement && target.rel === "stylesheet") {
-      fail("One of its files could not be loaded.");
+      fail(NOT_LOADED);
     } else if (filename && filename.startsWith(location.origin) && /\/[^/]*app-[^/]*\.js$/.test(filename)) {
       fail(`The browser said: ${message}.`);
     }
@@ -107,6 +120,9 @@
     },
     // The others are the hooks of Trunk's initializer.
     onStart() {
+      if ([...document.querySelectorAll('link[integrity][rel="stylesheet"]')].some(hasFailed)) {
+        fail(NOT_LOADED);
+      }
       // The app would replace the message, and may be unreadable.
       if (failure) {
         throw new Error(failure);

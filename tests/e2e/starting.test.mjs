@@ -4,6 +4,7 @@ import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 
 import { hold, launch, open, started } from "./support/chromium.mjs";
@@ -27,6 +28,7 @@ const FAULTS = [
   ["a script is missing", GLUE, (route) => route.fulfill({ status: 404 }), /answers 404 for app-/],
   ["the program is missing", PROGRAM, (route) => route.fulfill({ status: 403 }), /answers 403 for app-\w+\.wasm/],
   ["the styles are missing", STYLE, (route) => route.fulfill({ status: 404 }), /answers 404 for style-/],
+  ["the styles are missing, and the scripts have come first", STYLE, (route) => delay(300).then(() => route.fulfill({ status: 404 })), /answers 404 for style-/],
   ["a page comes for the program", PROGRAM, (route) => route.fulfill({ contentType: "text/html", body: "<p>" }), /a web page in the place/],
   ["a script has the wrong type", GLUE, changed(() => ({ contentType: "text/plain" })), /as text\/plain.*text\/javascript/],
   ["an upload has changed line ends", GLUE, changed((text) => ({ body: `${text}\r\n` })), /not the file that was built/],
