@@ -25,3 +25,4 @@ mod write;
 pub use mistake::{Mistake, choose};
 pub use read::{line_of, syntax, warnings};
 pub use schema::*;
+pub use vocabulary::{recognize, usual};

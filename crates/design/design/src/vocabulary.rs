@@ -177,7 +177,7 @@ const HINTS: &[(&str, &str, &str)] = &[
 ];
 
 /// The page's word for one of the format.
-pub(crate) fn usual(word: &str) -> &str {
+pub fn usual(word: &str) -> &str {
     USUAL.iter().find(|(own, _)| *own == word).map_or(word, |(_, usual)| usual)
 }
 
@@ -222,7 +222,7 @@ pub(crate) fn guess<'a>(word: &str, known: &[&'a str]) -> Option<(usize, &'a str
 }
 
 /// The same as [`find`], with a message for a word that is not known.
-pub(crate) fn recognize(what: &str, word: &str, known: &[&str]) -> Result<usize, String> {
+pub fn recognize(what: &str, word: &str, known: &[&str]) -> Result<usize, String> {
     find(word, known).ok_or_else(|| match (hint(word, known), guess(word, known)) {
         (Some(hint), _) => format!("{UNKNOWN} {what} {}. {hint}", quoted(word)),
         (_, Some((_, spelling))) => unknown(what, word, &[spelling]),

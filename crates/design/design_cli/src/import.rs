@@ -29,7 +29,7 @@ const BYTES_MAX: u64 = 1 << 30;
 pub struct Import {
     /// JSON or JSON lines, also in gzip, up to 1 GiB. `-` is standard input.
     file: PathBuf,
-    /// Set a component's kind: service, store (a database), cache, queue, blobs (object storage) or outside (a third-party API).
+    /// Set a component's kind: service, database, cache, queue, object-storage or third-party.
     #[arg(long, value_name = "COMPONENT=KIND", value_parser = pair)]
     kind: Vec<(String, String)>,
     /// Give all calls of a component to another, which is the same server.

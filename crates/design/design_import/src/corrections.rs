@@ -3,7 +3,7 @@
 use crate::flows::Flow;
 use crate::parts::{Node, Part};
 use crate::visits::{Operation, System, Target, Use};
-use design::{Kind, choose};
+use design::{Kind, choose, recognize, usual};
 use serde::{Deserialize, Serialize};
 
 /// A correction of an import.
@@ -38,9 +38,10 @@ pub fn apply(
     let parts: Vec<&Part> = system.parts.all.iter().filter(|it| !it.name.is_empty()).collect();
     let part = |name| {
         Ok::<_, String>(
-            parts[choose("part", name, &parts.iter().map(|it| &*it.name).collect::<Vec<_>>())?]
-                .node
-                .index(),
+            parts
+                [choose("component", name, &parts.iter().map(|it| &*it.name).collect::<Vec<_>>())?]
+            .node
+            .index(),
         )
     };
     let mut nodes: Vec<Node> = system.parts.all.iter().map(|it| it.node).collect();
@@ -49,7 +50,7 @@ pub fn apply(
         let (old, new) = match correction {
             Correction::Kind(name, kind) => {
                 let old = nodes[part(name)?];
-                (old, old.with_kind(KINDS[choose("kind", kind, &KINDS.map(Kind::name))?]))
+                (old, old.with_kind(KINDS[recognize("kind", kind, &KINDS.map(Kind::name))?]))
             }
             Correction::Merge(name, other) => (nodes[part(name)?], nodes[part(other)?]),
             Correction::LeaveOut(name) => {
@@ -68,7 +69,7 @@ pub fn apply(
     }
     if let Some(part) = parts.iter().find(|it| !kinds(it).contains(&nodes[it.node.index()].kind()))
     {
-        let allowed: Vec<&str> = kinds(part).iter().map(|it| it.name()).collect();
+        let allowed: Vec<&str> = kinds(part).iter().map(|it| usual(it.name())).collect();
         return Err(format!("the kind of “{}” can only be {}", part.name, allowed.join(" or ")));
     }
     flows.retain(|it| !unwanted.contains(&it.visit));

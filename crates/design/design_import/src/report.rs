@@ -106,6 +106,6 @@ impl Imported {
                 text.extend(note.example.as_ref().map(|it| format!("  Example: {it}\n")));
             }
         }
-        text + "\nCorrect the design with --kind PART=KIND, --merge PART=OTHER or --leave-out FLOW."
+        text + "\nCorrect the design with --kind COMPONENT=KIND, --merge COMPONENT=OTHER or --leave-out FLOW."
     }
 }

@@ -374,6 +374,9 @@ fn corrections_change_kinds_merge_parts_and_leave_flows_out() {
         "x: reads of postgres 2, writes to redis 1"
     );
     assert!(kind("a", "store").unwrap_err().contains("can only be service"));
+    for (released, taught) in [("store", "database"), ("outside", "third-party")] {
+        assert_eq!(kind("b", released).unwrap(), kind("b", taught).unwrap());
+    }
     assert!(kind("b", "stor").unwrap_err().contains("Did you mean “store”?"));
 }
 
