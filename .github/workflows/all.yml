@@ -1,4 +1,5 @@
-# `cargo xtask test all` in four jobs, and the tests that need Rust alone on Windows and macOS.
+# `cargo xtask test all` in four jobs, the tests that need Rust alone on Windows and macOS, a short run of every
+# benchmark, and the archives of a release.
 name: all tests
 
 on:
@@ -74,6 +75,22 @@ jobs:
       - run: cargo xtask test
         env:
           FAULTLINE_AFTER_CARGO_TEST: "1"
+
+  # No test runs a benchmark, so one could break unseen. The figures of a shared runner mean little.
+  benchmarks:
+    if: github.ref_type != 'tag'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    container:
+      image: rust:1.95-bookworm
+      # The real servers run in namespaces of their own, with their own mounts and packet filters.
+      options: --init --shm-size 2g --privileged
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: cargo xtask bench --short
 
   # A release makes its archives in publish.yml. Between releases, this job shows that they can be made.
   package:

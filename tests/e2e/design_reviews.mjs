@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 
+import { cases } from "./support/benchmark.mjs";
 import { linkTo } from "./support/board.mjs";
 import { launch, open } from "./support/chromium.mjs";
 
@@ -37,8 +38,9 @@ async function peakMemory(browser) {
 }
 
 const named = process.argv.slice(2);
-const usual = readdirSync(DESIGNS).filter((name) => name.endsWith(".toml"));
-for (const path of named.length > 0 ? named : usual.map((name) => DESIGNS + name)) {
+// “ten” is the quickest, and comes before “ten-times”.
+const usual = readdirSync(DESIGNS).filter((name) => name.endsWith(".toml")).sort((a, b) => a.length - b.length);
+for (const path of named.length > 0 ? named : cases(usual.map((name) => DESIGNS + name))) {
   const browser = await launch();
   const { page } = await open(browser, { everyFrame: true });
   await page.goto(`${process.env.FAULTLINE_URL}#/board?${linkTo(readFileSync(path))}`);

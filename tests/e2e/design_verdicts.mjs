@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 
+import { cases } from "./support/benchmark.mjs";
 import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
 
@@ -26,11 +27,10 @@ async function secondsUntil(text, button, until) {
 
 const read = (path) => readFileSync(new URL(path, DESIGNS), "utf8").split("\n[challenge]")[0];
 const problems = readdirSync(new URL("../problems/", DESIGNS)).map((name) => `../problems/${name}`);
-for (const path of [...problems, ...readdirSync(DESIGNS, { recursive: true })].sort()) {
-  if (path.endsWith(".toml") && /^brief =/m.test(read(path))) {
-    const seconds = await secondsUntil(read(path), "Run and judge", () => document.querySelector(".board-standing b"));
-    console.log(`${path}: ${seconds.toFixed(2)} s`);
-  }
+const paths = [...problems, ...readdirSync(DESIGNS, { recursive: true })].sort();
+for (const path of cases(paths.filter((path) => path.endsWith(".toml") && /^brief =/m.test(read(path))))) {
+  const seconds = await secondsUntil(read(path), "Run and judge", () => document.querySelector(".board-standing b"));
+  console.log(`${path}: ${seconds.toFixed(2)} s`);
 }
 const seconds = await secondsUntil(read("example.toml"), "Play", (end) => document.querySelector("input.scrub").value >= end * 1e6);
 console.log(`the example, at 100×: ${(EXAMPLE_SECONDS / seconds).toFixed(0)}× real time`);

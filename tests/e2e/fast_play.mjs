@@ -1,5 +1,6 @@
 // `cargo xtask bench page`, second part: how fast the largest example of the lab "Design a whole system" plays
 // in a tab, how many frames are drawn meanwhile, and whether memory grows under overload. The same for two outages.
+import { cases } from "./support/benchmark.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
 
 const EXAMPLE = "users=250000000&balancers=2&cores=8&caches=9&shards=8&replicas=1&database-cores=8&seed=1&story=off";
@@ -49,7 +50,7 @@ async function report(page, name, seconds) {
 }
 
 // The two outages with the most events. The page of a phone gets a quarter of the CPU.
-for (const key of ["square-2017", "slack-2022"]) {
+for (const key of cases(["square-2017", "slack-2022"])) {
   for (const [width, rate] of [[1280, 1], [390, 4]]) {
     const { page, close } = await open(browser, { everyFrame: true, viewport: { width, height: 844 } });
     await page.addInitScript(keepMemory);
@@ -63,7 +64,7 @@ for (const key of ["square-2017", "slack-2022"]) {
   }
 }
 
-for (const [name, knobs, speed] of CASES) {
+for (const [name, knobs, speed] of cases(CASES)) {
   const { page, close } = await open(browser, { everyFrame: true, viewport: { width: 1280, height: 800 } });
   await page.addInitScript(keepMemory);
   await page.goto(`${process.env.FAULTLINE_URL}#/lab/architecture?${knobs}&${EXAMPLE}`);

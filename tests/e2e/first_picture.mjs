@@ -1,6 +1,7 @@
 // `cargo xtask bench page`: the time from following a link to a lab's first picture, and until the lab is
 // playable, with an empty cache on a slow line. Playable means that the app draws the story and its buttons lead from
 // stop to stop; the other controls follow. It measures the labs whose slugs are given, or else all.
+import { cases } from "./support/benchmark.mjs";
 import { WITH_WORKER, launch, open, started } from "./support/chromium.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -73,7 +74,7 @@ async function visit(slug) {
 
 console.log(`The median of ${ROUNDS} visits, to the first picture, until the lab is playable, and to all controls:`);
 const missed = [];
-for (const slug of process.argv.length > 2 ? process.argv.slice(2) : await allLabs()) {
+for (const slug of process.argv.length > 2 ? process.argv.slice(2) : cases(await allLabs())) {
   const visits = [];
   while (visits.length < ROUNDS) {
     visits.push(await visit(slug));

@@ -3,6 +3,7 @@
 // It also prints the calls of the script a second. An argument keeps only the names that match it.
 import { readdirSync, readFileSync } from "node:fs";
 
+import { cases } from "./support/benchmark.mjs";
 import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
 
@@ -56,20 +57,18 @@ async function measure(name, exercise, source) {
   await close();
 }
 
-for (const path of readdirSync(SCRIPTS, { recursive: true }).sort()) {
-  const exercise = path.match(/^([\w-]+).(opening|solution.*|right.*)\.js$/)?.[1];
-  if (exercise) {
-    await measure(path, exercise, readFileSync(new URL(path, SCRIPTS), "utf8"));
-  }
+const paths = readdirSync(SCRIPTS, { recursive: true }).sort();
+for (const [path, exercise] of cases(paths.map((path) => path.match(/^([\w-]+).(opening|solution.*|right.*)\.js$/)).filter(Boolean))) {
+  await measure(path, exercise, readFileSync(new URL(path, SCRIPTS), "utf8"));
 }
 const mistakes = JSON.parse(readFileSync(new URL("consensus-mistakes.json", SCRIPTS), "utf8"));
 for (const [file, ofFile] of Object.entries(mistakes)) {
   const right = readFileSync(new URL(file, SCRIPTS), "utf8");
-  for (const [name, replacements] of Object.entries(ofFile)) {
+  for (const [name, replacements] of cases(Object.entries(ofFile))) {
     await measure(name, file.split("/")[0], replacements.reduce((source, [old, made]) => source.replaceAll(old, made), right));
   }
 }
-for (const body of RUNAWAYS) {
+for (const body of cases(RUNAWAYS)) {
   await measure(body, "unique-ids", `function request() { ${body} }`);
 }
 await browser.close();

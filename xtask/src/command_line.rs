@@ -32,6 +32,7 @@ cargo xtask trunk ARGUMENT…   run Trunk, and install it if needed: `cargo xtas
 cargo xtask wasm-pack ARG…    the same for wasm-pack: `cargo xtask wasm-pack test --headless --chrome`
 cargo xtask size              print how much a first visit loads, and what each lab adds
 cargo xtask bench             run the benchmarks and compare the results with other programs
+cargo xtask bench --short     run every benchmark for a short time, to see that it works; needs Debian and root
 cargo xtask bench chat        load-test the chat server, and mosquitto for comparison
 cargo xtask bench edge        load-test the HTTP cache, and nginx and Varnish for comparison
 cargo xtask bench page        measure the time to each lab's first picture and to play, on a slow line
@@ -109,6 +110,11 @@ pub enum Task {
     },
     /// Runs the benchmarks.
     Bench {
+        /// Where the standard library comes from.
+        std_from: StdFrom,
+    },
+    /// Runs every benchmark for a short time.
+    BenchShort {
         /// Where the standard library comes from.
         std_from: StdFrom,
     },
@@ -207,9 +213,10 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
             Long("lab") if words.get(..2).is_some_and(|start| start == ["test", "e2e"]) => {
                 lab = Some(parser.value()?.string()?);
             }
-            Long(flag @ ("keep" | "tests" | "list" | "labs" | "phone" | "record" | "release")) => {
-                flags.push(flag.to_owned())
-            }
+            Long(
+                flag @ ("keep" | "tests" | "list" | "labs" | "phone" | "record" | "release"
+                | "short"),
+            ) => flags.push(flag.to_owned()),
             Long("help") | Short('h') => return Ok(Task::Help),
             Value(word) => words.push(word.string()?),
             other => return Err(other.unexpected().into()),
@@ -234,6 +241,7 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
             Ok(Task::Capture { script: "film", arguments, std_from })
         }
         (["bench"], []) => Ok(Task::Bench { std_from }),
+        (["bench"], ["short"]) => Ok(Task::BenchShort { std_from }),
         (["bench", "chat"], []) => Ok(Task::BenchChat),
         (["cache-tests", suite], []) => Ok(Task::CacheTests { suite: (*suite).to_owned() }),
         (["bench", "edge"], []) => Ok(Task::BenchEdge),

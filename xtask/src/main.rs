@@ -90,11 +90,15 @@ fn work() -> Result<ExitCode> {
         }
         Task::Bench { std_from } => {
             let tools = setup::ensure(&project, Need::SITE, std_from)?;
-            bench::bench(&project, &tools)?;
+            bench::compare(&project, &tools, bench::Length::Whole)?;
+        }
+        Task::BenchShort { std_from } => {
+            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
+            bench::short::all(&project, &tools)?;
         }
         Task::BenchPage { std_from } => {
             let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
-            pictures::time_first(&project, &tools)?;
+            pictures::time_first(&project, &tools, bench::Length::Whole)?;
         }
         Task::BenchChat => bench::chat(&project)?,
         Task::CacheTests { suite } => companion::judge_cache(&project, &suite)?,

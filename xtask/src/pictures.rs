@@ -8,6 +8,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result, bail, ensure};
 
+use crate::bench::Length;
 use crate::companion::{self, Running};
 use crate::project::Project;
 use crate::setup::Toolbox;
@@ -41,12 +42,14 @@ pub fn capture(project: &Project, tools: &Toolbox, name: &str, arguments: &[Stri
 }
 
 /// Serves the site as a host does, compressed, and lets the scripts print the times.
-pub fn time_first(project: &Project, tools: &Toolbox) -> Result<()> {
+pub fn time_first(project: &Project, tools: &Toolbox, length: Length) -> Result<()> {
     site::for_host(project, tools)?;
     let mut failed = Vec::new();
     // The scripts take minutes each, so one that fails does not hide the others.
     for name in BENCHMARKS {
-        if let Err(why) = drive(project, tools, &project.site(), script(tools, name)) {
+        let mut node = script(tools, name);
+        node.envs((length == Length::Short).then_some(("FAULTLINE_SHORT_RUN", "1")));
+        if let Err(why) = drive(project, tools, &project.site(), node) {
             println!("FAILED {name}: {why:#}");
             failed.push(name);
         }

@@ -37,11 +37,13 @@ fn main() {
     let scope = if has_fixes { Scope::FindingsAndFixes } else { Scope::Findings };
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("benches/designs");
     let mut lengths = Vec::new();
-    for file in files(&root).iter().filter(|path| path.is_dir()).flat_map(|folder| files(folder)) {
-        let name = file.strip_prefix(&root).unwrap_or(&file).to_string_lossy();
-        if !wanted.is_empty() && !wanted.iter().any(|start| name.starts_with(start)) {
-            continue;
-        }
+    let name = |file: &Path| file.strip_prefix(&root).unwrap_or(file).display().to_string();
+    let folders = files(&root).into_iter().filter(|path| path.is_dir());
+    let mut chosen = Vec::from_iter(folders.flat_map(|folder| files(&folder)));
+    chosen.retain(|file| wanted.is_empty() || wanted.iter().any(|it| name(file).starts_with(it)));
+    assert!(!chosen.is_empty(), "no design's path begins with {}", wanted.join(" or "));
+    for file in chosen {
+        let name = name(&file);
         let (text, begin) = (std::fs::read_to_string(&file).expect("it is text"), Instant::now());
         let report = review(&text, scope).unwrap_or_else(|why| panic!("{name}: {why}"));
         println!("{name}: {}, in {:.1} s", report.headline(), begin.elapsed().as_secs_f64());

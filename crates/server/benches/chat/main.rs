@@ -6,7 +6,7 @@
 //! turns. The load runs on the same machine, and takes its part of the processor.
 //!
 //! `cargo xtask bench chat` runs all of it. Behind `cargo bench -p server --bench chat --` words choose
-//! scenes by their names: `idle`, `500`, `memory`.
+//! scenes by their names: `idle`, `500`, `memory`. `--quick` tries only the first rate, and has one round.
 
 mod load;
 #[path = "../common/process.rs"]
@@ -56,6 +56,7 @@ async fn main() -> Result<()> {
     // Cargo says `--bench`.
     let words: Vec<_> = std::env::args().skip(1).filter(|word| !word.starts_with('-')).collect();
     let is_wanted = |name: &str| words.iter().all(|word| name.contains(word.as_str()));
+    let is_quick = std::env::args().any(|word| word == "--quick");
     rlimit::increase_nofile_limit(u64::MAX)?;
     let peer = server::mosquitto();
     if peer.is_none() {
@@ -68,7 +69,7 @@ async fn main() -> Result<()> {
             let name = format!("{who}, {promise}");
             if is_wanted(&name) {
                 println!("\n{name}");
-                race(&kinds, crowd).await?;
+                race(&kinds, crowd, is_quick).await?;
             }
         }
     }
@@ -99,7 +100,7 @@ struct Climber {
 }
 
 /// Finds the greatest rate of each, then measures all at one that they all sustain.
-async fn race(kinds: &[Kind], crowd: Crowd) -> Result<()> {
+async fn race(kinds: &[Kind], crowd: Crowd, is_quick: bool) -> Result<()> {
     let climber = |kind: &Kind| Climber { kind: *kind, sustained: None, too_much: None };
     let mut climbers: Vec<_> = kinds.iter().map(climber).collect();
     while climbers.iter().any(|climber| climber.next().is_some()) {
@@ -108,11 +109,14 @@ async fn race(kinds: &[Kind], crowd: Crowd) -> Result<()> {
                 climber.try_at(rate, crowd).await?;
             }
         }
+        if is_quick {
+            break;
+        }
     }
     let least = climbers.iter().map(Climber::sustained).fold(f64::INFINITY, f64::min);
     let common = 0.75 * least;
     let mut rounds = vec![Vec::new(); climbers.len()];
-    for _ in 0..ROUNDS {
+    for _ in 0..if is_quick { 1 } else { ROUNDS } {
         for (climber, rounds) in climbers.iter().zip(&mut rounds) {
             rounds.push(measure(climber.kind, common, crowd).await?);
         }

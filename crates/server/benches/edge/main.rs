@@ -4,7 +4,7 @@
 //! the same machine and takes its part of the processor; nothing is bound to a core.
 //!
 //! `cargo xtask bench edge` runs all of it. Behind `cargo bench -p server --bench edge --` words choose
-//! caches and scenes by their names: `nginx`, `KiB`, `uncached`, `stampede`.
+//! caches and scenes by their names: `nginx`, `KiB`, `uncached`, `stampede`. `--quick` has one round.
 
 mod load;
 #[path = "../common/process.rs"]
@@ -85,7 +85,8 @@ async fn origin() -> Result<Process> {
 /// Measures all in turns.
 async fn race(kinds: &[Kind], origin: &Process, target: &str, threads: u8) -> Result<()> {
     let mut rounds = vec![Vec::new(); kinds.len()];
-    for _ in 0..ROUNDS {
+    let count = if std::env::args().any(|word| word == "--quick") { 1 } else { ROUNDS };
+    for _ in 0..count {
         for (kind, rounds) in kinds.iter().zip(&mut rounds) {
             let cache = kind.start(origin.address).await?;
             rounds.push(load::measure(&cache.process, target, threads).await?);
@@ -114,7 +115,7 @@ async fn race(kinds: &[Kind], origin: &Process, target: &str, threads: u8) -> Re
             let mut ratios: Vec<_> =
                 own.iter().zip(other).map(|(own, other)| own.rate() / other.rate()).collect();
             ratios.sort_by(f64::total_cmp);
-            let [least, median, most] = [0, ROUNDS / 2, ROUNDS - 1].map(|at| ratios[at]);
+            let [least, median, most] = [0, count / 2, count - 1].map(|at| ratios[at]);
             println!(
                 "  faultline / {}: median {median:.2}, from {least:.2} to {most:.2}",
                 peer.name()

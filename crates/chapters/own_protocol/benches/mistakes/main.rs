@@ -19,6 +19,9 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut chosen = catalogue::mistakes();
     chosen
         .retain(|mistake| words.is_empty() || words.iter().any(|word| mistake.name.contains(word)));
+    if chosen.is_empty() {
+        return Err(format!("no mistake has {} in its name", words.join(" or ")).into());
+    }
     if is_right {
         chosen.dedup_by(|one, other| one.file == other.file);
     }

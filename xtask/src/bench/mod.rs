@@ -8,9 +8,13 @@
 //! same; they stand in `crates/benches/benches/peers/` as `.py` or `.mjs` files, with the packages that
 //! they need in a `requirements.txt`.
 
+pub mod short;
+mod targets;
+
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
+use std::process::Command;
 
 use anyhow::{Context, Result, bail};
 use serde::Deserialize;
@@ -18,12 +22,25 @@ use serde::Deserialize;
 use crate::project::Project;
 use crate::setup::Toolbox;
 use crate::{run, setup, site};
+use targets::{COMPARISONS, Targets};
 
 /// The folder of the peers that are no Rust.
 const PEERS: &str = "crates/benches/benches/peers";
 
 /// How our own function is called in a comparison.
 const OURS: &str = "faultline";
+
+/// Whether a benchmark measures, or only shows that it works.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Length {
+    Whole,
+    Short,
+}
+
+impl Length {
+    /// Criterion's flag for a short run. The benchmarks of chat and edge take it too.
+    const FLAG: &str = "--quick";
+}
 
 /// Criterion's description of one benchmark.
 #[derive(Debug, Deserialize)]
@@ -82,15 +99,15 @@ impl Cost {
     }
 }
 
-/// Runs everything and prints the table.
-pub fn bench(project: &Project, tools: &Toolbox) -> Result<()> {
+/// Runs the comparisons, and prints their table.
+pub fn compare(project: &Project, tools: &Toolbox, length: Length) -> Result<()> {
     let results = project.target.join("criterion");
     if results.exists() {
         // What an older benchmark left would stand in the table as if it had been measured now.
         fs::remove_dir_all(&results)?;
     }
-    let mut cargo = tools.command("cargo");
-    cargo.args(["bench", "--package", "benches", "--", "--quiet"]);
+    let mut cargo = Targets::of(project)?.command(project, |it| it.package == COMPARISONS);
+    cargo.arg("--quiet").args((length == Length::Short).then_some(Length::FLAG));
     let told = run::tee(&mut cargo)?;
     if !told.success {
         bail!("`{}` failed", run::display(&cargo));
@@ -107,13 +124,13 @@ pub fn bench(project: &Project, tools: &Toolbox) -> Result<()> {
 /// Puts the chat under load, which takes both cores for minutes and is therefore none of the rest.
 pub fn chat(project: &Project) -> Result<()> {
     setup::peer_of_chat();
-    run::run(project.cargo().args(["bench", "--package", "server", "--bench", "chat"]))
+    run::run(&mut targets::named(project, "chat")?)
 }
 
 /// Puts the edge and its peers under load.
 pub fn edge(project: &Project) -> Result<()> {
     setup::peers_of_edge();
-    run::run(project.cargo().args(["bench", "--package", "server", "--bench", "edge"]))
+    run::run(&mut targets::named(project, "edge")?)
 }
 
 /// Injects faults into real applications, and prints the predictions with what was measured.
@@ -127,8 +144,7 @@ pub fn reality(project: &Project, tools: &Toolbox, cases: &[String], record: boo
     let outcome = run::run(&mut node);
     // A case that has failed does not hide the others.
     if measured.exists() {
-        let arguments = ["bench", "--package", "design_review", "--bench", "reality", "--"];
-        run::run(project.cargo().args(arguments).arg(measured))?;
+        run::run(targets::named(project, "reality")?.arg(measured))?;
     }
     outcome
 }
@@ -142,10 +158,16 @@ pub fn traces(project: &Project, tools: &Toolbox, script: &str) -> Result<()> {
         _ => bail!("`bench traces` takes record, predict or hang, and not `{script}`"),
     };
     for parameter in runs {
-        let mut node = setup::reality::for_traces(project, tools)?;
-        run::run(node.args(["tests/reality/traces/run.mjs", script]).args(parameter))?;
+        run::run(traced(project, tools, script)?.args(parameter))?;
     }
     Ok(())
+}
+
+/// The command that runs a script of `tests/reality/traces`.
+fn traced(project: &Project, tools: &Toolbox, script: &str) -> Result<Command> {
+    let mut node = setup::reality::for_traces(project, tools)?;
+    node.args(["tests/reality/traces/run.mjs", script]);
+    Ok(node)
 }
 
 fn from_criterion(results: &Path) -> Result<Vec<Measured>> {
