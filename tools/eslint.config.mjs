@@ -7,7 +7,7 @@ import globals from "globals";
 // Parts of the site into which the build writes something.
 const CHUNKS = "tools/splitter/src/loader.js";
 const START = "tools/bundler/src/start.js";
-const LAB_PAGE = "tools/bundler/src/{lab_page,forward}.js";
+const LAB_PAGE = "tools/bundler/src/{lab_page,forward,manual/redirect}.js";
 // What `cargo run` adds to a page.
 const STEPS = "xtask/start/src/serve/steps.js";
 // What runs in QuickJS: the node's API, and the scripts of the exercises.

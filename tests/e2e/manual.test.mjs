@@ -9,7 +9,8 @@ import { serveFolder } from "./support/static_host.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const { FAULTLINE_SITE, FAULTLINE_URL } = process.env;
-const PAGES = readdirSync(`${FAULTLINE_SITE}/docs`).filter((file) => file.endsWith(".html"));
+const MERGED = "prevention.html";
+const PAGES = readdirSync(`${FAULTLINE_SITE}/docs`).filter((file) => file.endsWith(".html") && file !== MERGED);
 const source = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const link = (within, name) => within.getByRole("link", { name, exact: true }).first();
 
@@ -45,6 +46,16 @@ test("each link of the manual, the search and the board has its file and its anc
   assert.deepEqual(complaints, []);
 });
 
+test("the address of a merged page leads to its section", async () => {
+  const { page, complaints } = await newTab();
+  for (const [anchor, heading] of [["", "Prevention"], ["#the-table-prevent", "The table prevent"]]) {
+    await page.goto(`${host.url}docs/${MERGED}${anchor}`);
+    await page.waitForURL(`${host.url}docs/on-call.html#*`);
+    assert.equal(await page.locator(":target").innerText(), heading);
+  }
+  assert.deepEqual(complaints, []);
+});
+
 test("the manual is accessible, and has the theme that was chosen in the app", async () => {
   const { page } = await newTab({ colorScheme: "light" });
   await page.goto(`${FAULTLINE_URL}docs/`);
@@ -60,8 +71,10 @@ test("each whole example opens on the board in one press", async () => {
   const buttons = page.getByRole("link", { name: "Open on the board" });
   const examples = [];
   for (const file of PAGES.filter((file) => file !== "index.html")) {
-    const texts = source(`docs/${file.replace(".html", ".md")}`).match(/(?<=```toml\n)format = 1[^]*?(?=```)/g);
-    if (texts) {
+    // A recipe has a second design, which its diff makes of the first.
+    const found = source(`docs/${file.replace(".html", ".md")}`).matchAll(/```toml\n(format = 1[^]*?)```(?:\n\n.*\n\n```diff\n-(.*)\n\+(.*))?/g);
+    const texts = [...found].flatMap(([, text, old, changed]) => (old ? [text, text.replace(old, changed)] : [text]));
+    if (texts.length > 0) {
       await page.goto(`${FAULTLINE_URL}docs/${file}`);
       const addresses = await buttons.evaluateAll((all) => all.map(({ href }) => href));
       examples.push(...texts.map((text, nth) => [text, addresses[nth]]));

@@ -28,7 +28,7 @@ impl Section {
             Some("notes") => Section("Notes", "design-file.html#notes"),
             Some("accept") => Section("Accepted findings", "review.html#accepted-findings"),
             Some("case") => Section("Your own outage", "on-call.html#your-own-outage"),
-            Some("prevent") => Section("The table prevent", "prevention.html#the-table-prevent"),
+            Some("prevent") => Section("The table prevent", "on-call.html#the-table-prevent"),
             _ => DESIGN_FILE,
         }
     }

@@ -18,8 +18,7 @@ pub const CONTENTS: [(&str, &[Listed]); 6] = [
         ("labs", "What each lab teaches, and what you can do in it."),
         ("whiteboard", "Solve a design problem, and have it judged by its SLOs."),
         ("interview", "Practise requirements, estimate, API, design and deep dive."),
-        ("on-call", "Mitigate real outages, or write your own."),
-        ("prevention", "Change a design so that it survives its outage."),
+        ("on-call", "Mitigate real outages, prevent them, or write your own."),
         ("teaching", "Stories, challenges, and tasks for a class."),
     ]),
     ("Test a protocol", &[
@@ -43,7 +42,10 @@ pub const CONTENTS: [(&str, &[Listed]); 6] = [
 ];
 
 /// These are of use only with the repository at hand.
-pub const FOR_CONTRIBUTORS: [&str; 2] = ["new-lab", "new-problem"];
+pub const FOR_CONTRIBUTORS: [&str; 1] = ["new-lab"];
+
+/// Released pages that are a section of another page, each with the address of that section.
+pub const MERGED: [(&str, &str); 1] = [("prevention", "on-call.html#prevention")];
 
 fn all() -> impl Iterator<Item = &'static Listed> {
     CONTENTS.iter().flat_map(|group| group.1)

@@ -1,6 +1,6 @@
 //! One file of Markdown: as HTML, and as the plain text of its sections.
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
 use super::links::{self, Links, Target};
@@ -106,9 +106,12 @@ fn body(mut events: Parser<'_>, sections: &[Section], links: &mut Links<'_>) -> 
     let raw = |html: &str| Event::Html(html.to_owned().into());
     let (mut sections, mut heading) = (sections.iter(), "");
     let mut out = Vec::new();
+    // The last whole design of this section, which a `diff` changes.
+    let mut design = None;
     while let Some(event) = events.next() {
         match event {
             Event::Start(Tag::Heading { level, .. }) => {
+                design = None;
                 let anchor;
                 (anchor, heading) =
                     sections.next().map_or(("", ""), |it| (&it.anchor, &it.heading));
@@ -122,7 +125,12 @@ fn body(mut events: Parser<'_>, sections: &[Section], links: &mut Links<'_>) -> 
             Event::End(TagEnd::Table) => out.extend([event, raw("</div>")]),
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) => {
                 let text = text_until(TagEnd::CodeBlock, &mut events);
-                out.push(raw(&code(&language, &text, &introduction(heading, &out))?));
+                let block = code(&language, &text);
+                design = whole_design(&language, &text, design)?;
+                out.push(raw(&match &design {
+                    Some(design) => example(&block, design, &introduction(heading, &out))?,
+                    None => block,
+                }));
             }
             Event::Start(Tag::Image { dest_url, .. }) => {
                 let file = escaped(&links.bring(&dest_url, ""));
@@ -186,23 +194,37 @@ fn introduction(heading: &str, earlier: &[Event<'_>]) -> String {
     pairs.map(|(key, text)| format!("{key} = {text:?}\n")).collect()
 }
 
-/// A block of code. A whole design gets its button, and there the `introduction` unless it has a title.
-fn code(language: &str, text: &str, introduction: &str) -> Result<String> {
+/// The whole design that a block of code is, or that a `diff` of one line makes of the design in the block before.
+fn whole_design(language: &str, text: &str, before: Option<String>) -> Result<Option<String>> {
+    match (language, before) {
+        ("toml", _) if text.starts_with("format = 1") => Ok(Some(text.to_owned())),
+        ("diff", Some(before)) => {
+            let lines = text.strip_prefix('-').and_then(|it| it.trim_end().split_once("\n+"));
+            let fitting = lines.filter(|(old, _)| before.matches(old).count() == 1);
+            let (old, new) = fitting.context("a diff must replace one line of the design above")?;
+            Ok(Some(before.replace(old, new)))
+        }
+        _ => Ok(None),
+    }
+}
+
+/// A block of code, with its colours.
+fn code(language: &str, text: &str) -> String {
     let lines = text.split_inclusive('\n').map(|line| {
         let tone = match (language, line.chars().next()) {
             ("diff", Some('+')) => "ok",
             ("diff", Some('-')) => "lost",
-            ("toml", _) if line.trim_end().ends_with("# changed") => "ok",
             ("toml", Some('[')) => "lock",
             ("toml", Some('#')) => "soft",
             _ => return escaped(line),
         };
         format!("<span class=\"tone-{tone}\">{}</span>", escaped(line))
     });
-    let block = format!("<pre tabindex=\"0\"><code>{}</code></pre>\n", String::from_iter(lines));
-    if language != "toml" || !text.starts_with("format = 1") {
-        return Ok(block);
-    }
+    format!("<pre tabindex=\"0\"><code>{}</code></pre>\n", String::from_iter(lines))
+}
+
+/// A block with the button that opens its design. There the design has the `introduction`, unless it has a title.
+fn example(block: &str, text: &str, introduction: &str) -> Result<String> {
     let is_named = text.contains("\ntitle = ") || text.contains("\nabout = ");
     let design = text.replacen('\n', &["\n", if is_named { "" } else { introduction }].concat(), 1);
     let open =

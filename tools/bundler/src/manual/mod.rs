@@ -12,7 +12,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::site::{PREVIEW, sealed, short_digest};
 use crate::{SOURCE_URL, page, seal};
-use contents::{FOR_CONTRIBUTORS, position};
+use contents::{FOR_CONTRIBUTORS, MERGED, position};
 use layout::Layout;
 use links::Links;
 use markdown::Page;
@@ -49,7 +49,20 @@ pub fn write_all(root: &Path, site: &Path) -> Result<Vec<String>> {
         fs::write(site.join(&address), sealed(&layout.page(page), &address, PREVIEW)?)?;
         addresses.push(address);
     }
+    for (name, successor) in MERGED {
+        fs::write(folder.join(format!("{name}.html")), seal::seal(&redirect(successor), None)?)?;
+    }
     Ok(addresses)
+}
+
+/// The page at the address of a merged page. A static host cannot be told to redirect.
+fn redirect(successor: &str) -> String {
+    format!(
+        "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Manual · Faultline</title>\n\
+         <meta name=\"robots\" content=\"noindex\">\n\
+         <a href=\"{successor}\">This page has moved</a>{}</html>\n",
+        page::inline(include_str!("redirect.js"))
+    )
 }
 
 fn read_all(root: &Path, links: &mut Links<'_>) -> Result<Vec<Page>> {

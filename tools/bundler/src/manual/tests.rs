@@ -60,9 +60,12 @@ fn a_design_opens_with_its_heading_and_with_a_paragraph_that_begins_in_bold() {
 }
 
 #[test]
-fn the_changed_line_of_a_recipe_stands_out() {
-    let html = read("```toml\na = 1\nb = 2  # changed\n```", None).html;
-    assert!(html.contains("<code>a = 1\n<span class=\"tone-ok\">b = 2"), "{html}");
+fn a_diff_opens_the_design_of_its_section_with_the_changed_line() {
+    let [design, diff] = ["```toml\nformat = 1\na = 1\n```\n", "```diff\n-a = 1\n+a = 2\n```\n"];
+    let html = read(&format!("## B\n{design}{diff}## C\n{diff}"), None).html;
+    assert!(html.contains(&links::board("format = 1\ntitle = \"B\"\na = 2\n").unwrap()), "{html}");
+    assert_eq!(html.matches("Open on the board").count(), 2, "{html}");
+    assert!(html.contains("<span class=\"tone-ok\">+a = 2"), "{html}");
 }
 
 #[test]
