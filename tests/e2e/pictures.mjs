@@ -20,7 +20,7 @@ const PICTURES = [
   { path: "docs/chat.png", ...DOCS, show: chat },
   { path: "docs/whiteboard.png", ...DOCS, show: judgedDesign },
   { path: "docs/board.png", ...DOCS, show: retryStorm },
-  { path: "docs/review.png", ...DOCS, show: reviewedDesign },
+  { path: "docs/review.png", ...DOCS, viewport: { width: 1280, height: 860 }, show: reviewedDesign },
   { path: "docs/interview.png", ...DOCS, show: sizedFeed },
   { path: "docs/scripts.png", ...DOCS, show: refutedScript },
   { path: "docs/on-call.png", ...DOCS, show: incident },

@@ -49,7 +49,7 @@ impl Subset {
         let mut subset = Subset::chapter(project, "whiteboard")?;
         subset.folders.extend(["crates/design/", "crates/command_kit/"].map(str::to_owned));
         subset.packages.extend(["labs_on_call", "whiteboard_*"].map(str::to_owned));
-        subset.commands = &["design", "mcp", "on_call", "readme", "review", "walk_throughs"];
+        subset.commands = &["cli_page", "design", "mcp", "on_call", "review", "walk_throughs"];
         Ok(subset)
     }
 

@@ -2,6 +2,7 @@
 
 mod cache;
 mod check;
+mod cli_page;
 mod design;
 mod hash;
 mod id;
@@ -21,7 +22,6 @@ mod one_seat;
 #[path = "../../../companion/tests/common/port.rs"]
 mod port;
 mod power_cut;
-mod readme;
 mod released;
 mod replay;
 mod review;
