@@ -7,6 +7,7 @@ use std::process::ExitCode;
 use clap::Args;
 use command_kit::output::{bad_input, print};
 use command_kit::text_file::create;
+use design::Design;
 use labs_whiteboard::command;
 
 /// Write the design problems as files. Each has a naive design that misses an SLO.
@@ -22,8 +23,12 @@ pub struct Problems {
 impl Problems {
     pub fn run(self) -> anyhow::Result<ExitCode> {
         let folder = &self.dir;
-        let file = |(key, text)| (folder.join(format!("{key}.toml")), text);
-        let files: Vec<(PathBuf, &str)> = command::briefs().into_iter().map(file).collect();
+        // The lab's own texts keep older words, because links carry them.
+        let file = |(key, text)| {
+            let design = Design::read(text).expect("the tests read each design problem");
+            (folder.join(format!("{key}.toml")), design.text())
+        };
+        let files: Vec<(PathBuf, String)> = command::briefs().into_iter().map(file).collect();
         if let Some((path, _)) = files.iter().find(|(path, _)| path.symlink_metadata().is_ok()) {
             return Err(bad_input(format!(
                 "{} is there already: name another folder",

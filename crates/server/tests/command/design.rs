@@ -145,7 +145,8 @@ fn briefs_are_written_once_and_keep_their_rules() {
     assert_eq!((naive.code, &naive.json()["foul"]), (Some(1), &Value::Null));
 
     // Without its goals the design misses none, but they belong to the brief.
-    let text = fs::read_to_string(&path).unwrap().replace("\ngoals =", "\n# goals =");
+    let text = fs::read_to_string(&path).unwrap().replace("\nslos =", "\n# slos =");
+    assert!(text.contains("[components]") && !text.contains("machines"), "{text}");
     fs::write(&path, &text).unwrap();
     let cheat = faultline(&["design", "judge", path.to_str().unwrap()], b"");
     assert_eq!(cheat.code, Some(1));
