@@ -147,10 +147,9 @@ pub fn compress_all(project: &Project) -> Result<()> {
     }
     let files: Vec<PathBuf> =
         files(site)?.into_iter().filter(|file| is_compressible(file)).collect();
-    thread::scope(|scope| {
-        let jobs: Vec<_> = files.iter().map(|file| scope.spawn(move || compress(file))).collect();
-        jobs.into_iter().try_for_each(|job| job.join().ok().context("a compressor panicked")?)
-    })?;
+    // Each compressor holds tens of megabytes, and the site has hundreds of files.
+    let results = run::side_by_side(&files, run::cores(), |file| compress(file));
+    results.into_iter().collect::<Result<()>>()?;
     Ok(fs::write(site.join(COMPRESSED), "")?)
 }
 
