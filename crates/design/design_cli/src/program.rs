@@ -13,7 +13,7 @@ use crate::command::{Action, EXAMPLES};
 const AFTER_HELP: &str = "`faultline-design help COMMAND` explains a command. The manual is docs/cli.md.\n\
     A command ends with exit code 64 if its input cannot be used, and with 70 if something else fails.";
 
-const NO_PLAYGROUND: &str = "Links need a playground: name a hosted one with --base-url, or run the full program’s `faultline serve`.";
+const NO_PLAYGROUND: &str = "Links need a playground: name a hosted one with --base-url, or start one with `cargo run` or `faultline serve`.";
 
 /// Review a system design, judge it against its SLOs, or import it from traces.
 ///
