@@ -7,7 +7,7 @@ import { hang } from "../harness/faults.mjs";
 import { flowFigures } from "../harness/figures.mjs";
 import { CLIENT_TIMEOUT, isAnswered } from "../harness/load.mjs";
 import { sleep } from "../harness/time.mjs";
-import { importDesign, judge } from "./design.mjs";
+import { edited, importDesign, judge } from "./design.mjs";
 import { loadBlog } from "./load.mjs";
 import { startApplication } from "./stack.mjs";
 
@@ -21,7 +21,7 @@ const RUN = {
 
 const isFixed = process.argv[2] === "fixed";
 const imported = importDesign(readFileSync(new URL("blog.jsonl.gz", import.meta.url)));
-const { flows } = judge(isFixed ? imported.replace(/(else|to) postgres/g, "$& timeout 500ms") : imported, RUN);
+const { flows } = judge(isFixed ? edited(imported, [[/(else|to) postgres/g, "$& timeout 500ms"]]) : imported, RUN);
 
 await startApplication("blog", isFixed ? { CALL_TIMEOUT_MS: "500" } : {});
 const [requests] = await Promise.all([loadBlog(RUN.rate, RUN.seconds), sleep(FAULT_BEGINS).then(() => hang(LASTS))]);

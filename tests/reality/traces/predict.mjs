@@ -2,7 +2,7 @@
 import { latencyMs, percentAnswered } from "../harness/figures.mjs";
 import { signal } from "../harness/processes.mjs";
 import { now } from "../harness/time.mjs";
-import { importDesign, judge } from "./design.mjs";
+import { edited, importDesign, judge } from "./design.mjs";
 import { anyRequest, loadBlog, sum } from "./load.mjs";
 import { record, send, startApplication } from "./stack.mjs";
 
@@ -62,10 +62,11 @@ await startApplication("blog");
 const capacity = await measureCapacity();
 await record("blog", 0);
 // Enters what an owner knows: one core each, and that ioredis has no offline queue.
-const design = importDesign(await record("blog", 100))
-  .replace(/, (cores|threads|machines) = \d+/g, "")
-  .replace('kind = "service"', "$&, cores = 1, cache-reconnect = 0")
-  .replace('kind = "store"', "$&, cores = 1");
+const imported = importDesign(await record("blog", 100)).replace(/, (cores|threads|instances) = \d+/g, "");
+const design = edited(imported, [
+  ['kind = "service"', "$&, cores = 1, cache-reconnect = 0"],
+  ['kind = "database"', "$&, cores = 1"],
+]);
 const run = { rate: 0.7 * capacity, timeout: TIMEOUT, seconds: SECONDS };
 const healthy = judge(design, { ...run, faults: [] });
 const uncached = judge(design, { ...run, faults: ["kill redis at 0s"] });
