@@ -221,7 +221,7 @@ pub(crate) fn guess<'a>(word: &str, known: &[&'a str]) -> Option<(usize, &'a str
         .map(|at| (at / 2, spellings[at]))
 }
 
-/// The same as [`find`], with a message for a word that is not known.
+/// The position of a word or its synonym, with a message for a word that is not known.
 pub fn recognize(what: &str, word: &str, known: &[&str]) -> Result<usize, String> {
     find(word, known).ok_or_else(|| match (hint(word, known), guess(word, known)) {
         (Some(hint), _) => format!("{UNKNOWN} {what} {}. {hint}", quoted(word)),
