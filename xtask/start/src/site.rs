@@ -1,6 +1,7 @@
 //! A site is made by the workspace's program `bundler`, when something that it is made of has changed.
 
 use std::ffi::OsStr;
+use std::fs::{File, TryLockError};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -91,12 +92,30 @@ impl<'a> Inputs<'a> {
         labs: Option<&Path>,
         site: &Path,
     ) -> Result<()> {
+        let _lock = self.lock(site)?;
+        if self.made(site) == Some(build) {
+            return Ok(());
+        }
         let fresh = site.with_extension("new");
         remove(&fresh)?;
         run::run(bundler.arg(name(build)).arg(&self.project.target).arg(&fresh).args(labs))?;
         fs::write(fresh.join(RECORD), self.record(build))?;
         remove(site)?;
         fs::rename(fresh, site).context("could not move the new site to its place")
+    }
+
+    /// Waits for another build into the same folder, such as the last step of a `cargo run` in another terminal.
+    fn lock(&self, site: &Path) -> Result<File> {
+        let locks = self.project.target.join("xtask");
+        fs::create_dir_all(&locks)?;
+        let name = site.file_name().context("a site's folder has a name")?;
+        let file = File::create(locks.join(name).with_extension("lock"))?;
+        // A file system without locks gives another error, and the build goes on.
+        if matches!(file.try_lock(), Err(TryLockError::WouldBlock)) {
+            println!("Waiting for another build of {}.", site.display());
+            file.lock()?;
+        }
+        Ok(file)
     }
 
     /// Builds an unoptimised site unless it is current, and returns its folder. `tool` has the compiler for wasm32.
@@ -180,5 +199,25 @@ mod tests {
             fs::write(project.root.join(file), "changed").unwrap();
             assert_eq!(inputs().made(&site), (!is_input).then_some(Build::Whole), "{file}");
         }
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn two_builds_at_once_make_the_site_once() {
+        let folder = tempfile::tempdir().unwrap();
+        let root = folder.path().to_owned();
+        let project = Project { target: root.join("target"), cache: root.clone(), root };
+        let inputs = Inputs::read(&project, Command::new("rustc")).unwrap();
+        let build = || {
+            let mut bundler = Command::new("sh");
+            bundler.args(["-c", r#"mkdir "$2" && sleep 0.2 && echo "$0" >> "$1/runs""#]);
+            inputs.bundle(bundler, Build::Whole, None, &project.site()).unwrap();
+        };
+        thread::scope(|scope| {
+            scope.spawn(build);
+            build();
+        });
+        assert_eq!(fs::read_to_string(project.target.join("runs")).unwrap(), "whole\n");
+        assert_eq!(inputs.made(&project.site()), Some(Build::Whole));
     }
 }
