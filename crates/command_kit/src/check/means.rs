@@ -41,7 +41,7 @@ pub struct Means {
     pub memory: Option<u64>,
 
     /// Number of threads. By default, as many as the machine runs at once. Counts and counterexamples
-    /// are the same with any number.
+    /// are the same with any number, unless the search stops at its limit of memory.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1_024))]
     threads: Option<u16>,
 }

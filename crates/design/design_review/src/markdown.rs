@@ -25,6 +25,7 @@ struct Extent {
 }
 
 impl Extent {
+    /// Links go first, then the table of experiments, then the details of the last findings, and then the diagram.
     fn smaller(mut self) -> Option<Extent> {
         match self {
             Extent { linked: 1.., .. } => self.linked = self.linked * 3 / 4,

@@ -5,6 +5,9 @@
 //! before it was late). Servers are processes of their own, begun anew for every measurement, and take
 //! turns. The load runs on the same machine, and takes its part of the processor.
 //!
+//! A room that waits for the disk gathers more messages in each batch. That is probably why a large
+//! durable room can sustain more than one in memory.
+//!
 //! `cargo xtask bench chat` runs all of it. Behind `cargo bench -p server --bench chat --` words choose
 //! scenes by their names: `idle`, `500`, `memory`. `--quick` tries only the first rate, and has one round.
 

@@ -7,7 +7,9 @@ use clap::{Arg, Args, Command};
 use clap_complete::Shell;
 use command_kit::output::print;
 
-/// Print a script that completes commands, options and labs in your shell.
+/// Print a script that completes commands and options in your shell.
+///
+/// Bash and zsh also complete the names of labs.
 #[derive(Debug, Args)]
 pub(super) struct Completions {
     /// The shell.

@@ -32,7 +32,7 @@ const MARKER_MAX: usize = 100;
 /// It prints the findings, the worst first, and the capacity.
 /// Each finding has a link that opens it. The same design always gets the same review.
 ///
-/// Every request is simulated, on all cores. So a very heavy design takes minutes.
+/// Every request is simulated, on up to eight cores. So a very heavy design takes minutes.
 ///
 /// Exit codes: 0 without a finding, 1 with a finding, 2 without one if an experiment could not be
 /// finished, 64 when the file cannot be used. With --fix, only the findings that are left count.

@@ -134,6 +134,8 @@ fn purchases(task: &Design) -> Vec<Design> {
     bought.chain([task.clone()]).collect()
 }
 
+/// A long timeout hides failures, so it must miss a latency SLO. Without a timeout, the callers of a component that
+/// hangs keep their threads. With a writer, a cache needs invalidation or a TTL.
 #[test]
 fn each_task_has_a_latency_slo_a_hang_and_a_writer_for_what_is_read() {
     for (key, case) in cases() {

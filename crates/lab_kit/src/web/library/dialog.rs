@@ -48,7 +48,7 @@ pub struct Dialog {
     dialog: NodeRef,
     renaming: Option<u64>,
     name_field: NodeRef,
-    /// What can be restored, the latest last.
+    /// What can be restored, the latest last. It is only in memory, and ends with this component.
     deleted: Vec<Saved>,
     error: Option<String>,
     /// The element that gets the focus after the next drawing.

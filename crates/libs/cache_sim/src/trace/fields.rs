@@ -66,7 +66,7 @@ const ROLES: [(Role, &str, &str); 8] = [
 ///
 /// Either all fields in their order, with `-` for one that does not matter: `time,-,key,size`. Or some
 /// fields by the name or number that they have in the log: `key=asset,size=4`. The roles are key, request,
-/// query, host, method, status and size. A text with `$` is an nginx `log_format`, matched as a template.
+/// query, host, method, status, size and time. A text with `$` is an nginx `log_format`, matched as a template.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Format {
     /// Where fields are, from 0.
@@ -81,7 +81,7 @@ pub struct Format {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 #[error(
     "name the fields in their order, as in time,-,key,size, or all by name or all by number, as in \
-     key=asset,size=out; the roles are key, request, query, host, method, status and size. \
+     key=asset,size=out; the roles are key, request, query, host, method, status, size and time. \
      An nginx log_format needs $request, $request_uri or $uri"
 )]
 pub struct BadFormat;

@@ -127,7 +127,8 @@ pub struct Check {
     #[arg(long, value_name = "N", num_args = 0..=1, require_equals = true, conflicts_with_all = ["grid", "counts"])]
     beyond: Option<Option<u64>>,
 
-    /// Do not try more faults or other settings after a proof.
+    /// Do not try more faults or other settings after a proof. Without this option, JSON waits for those
+    /// searches.
     #[arg(long, conflicts_with = "beyond")]
     no_beyond: bool,
 

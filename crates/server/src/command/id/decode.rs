@@ -34,6 +34,9 @@ const IDS: Wanted = Wanted {
 /// say its layout: the command takes the first that fits, and lists the others. --layout and --own
 /// choose one.
 ///
+/// Eleven characters that can be a shortcode are read as one, unless they end in `=` or another layout
+/// is named.
+///
 /// Of a UUID of version 1, 6 or 7, a ULID, a MongoDB ObjectId or a KSUID, the command prints the time.
 ///
 /// If an input is not an id, the command says why and decodes the others. It then ends with exit

@@ -121,6 +121,7 @@ fn shrink(full: &Design, rate: f64) -> anyhow::Result<Design> {
         Part::WORKING.into_iter().filter(|part| visits(&small, small_hit_ratio, *part) > 0.0);
     let slowest = slowest.max_by(|a, b| small.work(*a).total_cmp(&small.work(*b)));
     let stretch = slowest.map_or(1.0, |part| small.work(part) / full.work(part));
+    // The timeout grows with the slowest work. It stops at its limit of 10 s, and the design still runs.
     small.set_nearest("timeout", full.get("timeout") * stretch);
     Ok(small)
 }
