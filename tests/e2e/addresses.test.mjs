@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { boxOf } from "./support/chromium.mjs";
 import { SLUG, openLab, preset, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -35,8 +36,8 @@ test("a link that cannot be opened says so above the picture, and names what pla
     await openLab(page, site, link);
     const notice = page.locator(".stage").getByRole("alert");
     assert.match(await notice.innerText(), /shows the preset “Eight on a ring” instead/);
-    const { y, height } = await notice.boundingBox();
-    assert.ok(y + height < 400 && y < (await page.locator(".stage .fit").boundingBox()).y, link);
+    const { y, height } = await boxOf(notice);
+    assert.ok(y + height < 400 && y < (await boxOf(page.locator(".stage .fit"))).y, link);
     await close();
   }
 });

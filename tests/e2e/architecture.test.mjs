@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
+import { boxOf } from "./support/chromium.mjs";
 import { allPresets, link, openLab, preset } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -29,12 +30,12 @@ for (const [device, viewport] of [
 
     await spot(page, "Cache").click();
     const more = choice(page, "Instances: more");
-    const place = await more.boundingBox();
+    const place = await boxOf(more);
     await more.click();
     await more.click();
     await says(page, "225 GB");
     await says(page, "The system keeps up");
-    assert.deepEqual(await more.boundingBox(), place, "the menu stays under the hand");
+    assert.deepEqual(await boxOf(more), place, "the menu stays under the hand");
     assert.deepEqual(await violations(page, ".stage"), []);
 
     await choice(page, "Kill one").click();

@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from "node:util";
 
 import { violations } from "./support/axe.mjs";
 import { cable } from "./support/cable.mjs";
-import { WITH_WORKER, fresh, launch, open, started } from "./support/chromium.mjs";
+import { boxOf, fresh, launch, open, started, WITH_WORKER } from "./support/chromium.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 import { until } from "./support/waits.mjs";
 
@@ -89,7 +89,7 @@ test("people in two browsers talk, whatever they are called", async () => {
   await here(one.page, "小明 👩‍💻");
   await here(two.page, "ليلى");
   await panel(one.page).getByText("A chat needs two people").waitFor({ state: "detached" });
-  const send = await button(seat(one.page), "Send").boundingBox();
+  const send = await boxOf(button(seat(one.page), "Send"));
   assert.ok(send.y + send.height <= one.page.viewportSize().height, "Send is in sight");
   await say(one.page, "مرحبا");
   await sees(two.page, ["مرحبا"]);

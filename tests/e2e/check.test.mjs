@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { WITH_WORKER } from "./support/chromium.mjs";
+import { boxOf, WITH_WORKER } from "./support/chromium.mjs";
 import { link, step, tab } from "./support/lab.mjs";
 import { allow, begin, openCheck, searchWithoutEnd, seenMore } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
@@ -25,7 +25,7 @@ test("the search finds how modulo hashing moves keys without need, and shows it"
   await page.waitForFunction(() => /tab=check.*cues=/.test(location.hash));
   await page.getByRole("button", { name: /^Play/ }).waitFor();
   for (const part of [".check-verdict", ".stage .fit", ".transport"]) {
-    const { y, height } = await page.locator(part).boundingBox();
+    const { y, height } = await boxOf(page.locator(part));
     assert.ok(y >= 0 && y + height <= page.viewportSize().height + 1, part);
   }
   // It stands at the last step of the way, and the address is the link to it.

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { fresh, launch, open, started } from "./support/chromium.mjs";
+import { boxOf, fresh, launch, open, started } from "./support/chromium.mjs";
 import { hasWorkers, until } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -170,7 +170,7 @@ test("the picture is there before the start, and picture and verdict fit the fir
   await judge(page);
   await page.evaluate(() => scrollTo(0, 0));
   for (const part of [".real-figure", "[role=status]", ".commit-figures"]) {
-    const { y, height } = await panel(page).locator(part).boundingBox();
+    const { y, height } = await boxOf(panel(page).locator(part));
     assert.ok(y + height <= 800, part);
   }
   await close();

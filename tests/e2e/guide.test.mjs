@@ -4,6 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
+import { boxOf } from "./support/chromium.mjs";
 import { openLab, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -52,7 +53,7 @@ test("the end of a story leads to the proof and to the interview card, and the l
   await tab(page, "Story");
   await press(page, "Read the interview card");
   await page.locator("#interview:focus").waitFor();
-  const { y } = await page.getByRole("heading", { name: "In an interview" }).boundingBox();
+  const { y } = await boxOf(page.getByRole("heading", { name: "In an interview" }));
   assert.ok(y > 56 && y < 200, `${y}`);
   await page.emulateMedia({ media: "print" });
   assert.equal(await page.locator("button:visible, input:visible, details:not(.lesson *)").filter({ visible: true }).count(), 0);
@@ -241,12 +242,12 @@ test("the gallery finds labs by words", async () => {
   await page.goto(site);
   await page.getByLabel("Search the labs").fill("Philosophers");
   assert.equal(await page.locator(".cards a.card").getAttribute("href"), "#/lab/threads?story=5");
-  const { y } = await page.locator(".cards a.card").boundingBox();
+  const { y } = await boxOf(page.locator(".cards a.card"));
   assert.match(await page.locator(".matched").innerText(), /^Stop 5: Five philosophers/);
   assert.ok(y < 560, `what the search finds begins at ${y}`);
   assert.equal(await page.locator(".start").count(), 0);
   await page.getByLabel("Search the labs").fill("kafka");
   await page.locator(".matched").first().click();
-  assert.ok((await page.locator("#matched", { hasText: "Kafka" }).boundingBox()).y < 400);
+  assert.ok((await boxOf(page.locator("#matched", { hasText: "Kafka" }))).y < 400);
   await close();
 });

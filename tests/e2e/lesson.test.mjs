@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { started } from "./support/chromium.mjs";
+import { boxOf, started } from "./support/chromium.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -20,7 +20,7 @@ test("a picture is drawn when it comes into sight, moves no text, and leads to i
   const last = page.locator("#app .lesson figure").last();
   await page.locator("#app .lesson figure svg.picture").first().waitFor();
   assert.equal(await last.locator("svg").count(), 0);
-  const height = async () => (await page.locator("#app .lesson").boundingBox()).height;
+  const height = async () => (await boxOf(page.locator("#app .lesson"))).height;
   const undrawn = await height();
   await last.scrollIntoViewIfNeeded();
   await last.getByText("Blocked: commit or abort?").waitFor();
@@ -49,7 +49,7 @@ test("the contents lead to each section, and answers and notes on the model are 
   await contents.last().click();
   assert.deepEqual([await answer.isVisible(), await notes.isVisible()], [true, true]);
   await contents.nth(1).click();
-  const { y } = await page.getByRole("heading", { name: "How it works" }).boundingBox();
+  const { y } = await boxOf(page.getByRole("heading", { name: "How it works" }));
   assert.ok(y > 50 && y < 150, `it is at ${y}`);
   await page.waitForFunction(() => {
     const [first, second, third] = [...document.querySelectorAll(".contents button")].map((it) => getComputedStyle(it).color);
@@ -80,7 +80,7 @@ test("on a dark phone a picture has a name, fits, and takes no focus", async () 
   const picture = page.locator("#app .lesson").getByRole("img", { name: /^A Bloom filter is a bit array/ });
   await picture.scrollIntoViewIfNeeded();
   await picture.locator("svg.picture").waitFor();
-  const { x, width } = await picture.locator("svg.picture").boundingBox();
+  const { x, width } = await boxOf(picture.locator("svg.picture"));
   assert.ok(width >= 340 && x >= 0 && x + width <= 390, `${x}, ${width}`);
   const focused = await picture
     .locator("input, button, [tabindex]")
@@ -102,7 +102,7 @@ for (const slug of [...FIRST_LABS, "blog", "threads", "websocket"]) {
     const excerpt = page.locator(".excerpt > .listing");
     const lines = (await excerpt.textContent()).trim().split("\n");
     assert.ok(lines.length >= 18 && lines.length <= 30, `${lines.length} lines`);
-    const { y, height } = await excerpt.boundingBox();
+    const { y, height } = await boxOf(excerpt);
     assert.ok(y > 0 && y + height / 2 < page.viewportSize().height, `it begins at ${y}`);
     // The page shows the file as it is, and the command that it names.
     const file = await readFile(new URL(`../../${await page.locator(".excerpt small").textContent()}`, import.meta.url));

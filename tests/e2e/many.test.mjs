@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 
 import { violations } from "./support/axe.mjs";
-import { started } from "./support/chromium.mjs";
+import { boxOf, started } from "./support/chromium.mjs";
 import { answer, done, openMany, openQuestion, run, unfold, word } from "./support/experiments.mjs";
 import { SLUG, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
@@ -88,7 +88,7 @@ test("on a phone, answer and chart are on the first screen, and no label covers 
   const { page, close } = await newTab({ viewport: { width: 390, height: 844 } });
   await openQuestion(page, "blocked", "two-phase-commit");
   await answer(page);
-  const chart = await page.locator(".many-chart").boundingBox();
+  const chart = await boxOf(page.locator(".many-chart"));
   assert.ok(chart.height > 300 && chart.y + chart.height <= 844, JSON.stringify(chart));
   const boxes = await page.locator(".many-chart text").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
   assert.ok(boxes.length > 10);

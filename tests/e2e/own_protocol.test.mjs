@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 
 import { violations } from "./support/axe.mjs";
-import { loadAnew, started } from "./support/chromium.mjs";
+import { boxOf, loadAnew, started } from "./support/chromium.mjs";
 import { natively, openLab, step, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -38,7 +38,7 @@ async function check(page, answer) {
 }
 
 async function assertInSight(page, selector) {
-  const { y, height } = await page.locator(selector).boundingBox();
+  const { y, height } = await boxOf(page.locator(selector));
   // A page scrolls by whole pixels, so a fraction of one stays below its end.
   assert.ok(y >= 0 && Math.floor(y + height) <= page.viewportSize().height, `${selector} is out of sight`);
 }
@@ -352,10 +352,10 @@ test("a counterexample scrolls to its line, and the reference opens beside the c
   await page.locator(".prism-code-editor").evaluate((view) => view.scrollTo(0, 0));
   await page.locator(".script-ran p button").last().click();
   await page.waitForFunction(() => document.querySelector(".prism-code-editor").scrollTop > 0);
-  const before = await page.locator("script-editor").boundingBox();
+  const before = await boxOf(page.locator("script-editor"));
   await press(page, "What a node can do");
   await page.locator(".script-api dt").first().hover();
-  assert.deepEqual(await page.locator("script-editor").boundingBox(), before);
+  assert.deepEqual(await boxOf(page.locator("script-editor")), before);
   await check(page, /^✕ No/);
   await page.locator(".script-api").waitFor({ state: "detached" });
 

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 
 import { animation } from "./support/animation.mjs";
 import { linkTo } from "./support/board.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { boxOf, launch, open, started } from "./support/chromium.mjs";
 import { openModelAnswer, sizeIt } from "./support/interview.mjs";
 import { openLab } from "./support/lab.mjs";
 
@@ -160,7 +160,7 @@ async function waysIn(colorScheme) {
   };
   await page.goto(process.env.FAULTLINE_URL);
   await page.locator(".start figcaption").evaluate((caption) => void (caption.hidden = true));
-  await take("start", await page.locator(".start svg").boundingBox(), 1.5);
+  await take("start", await boxOf(page.locator(".start svg")), 1.5);
   await page.goto(`${process.env.FAULTLINE_URL}#/interview`);
   await page.locator(".plan").waitFor();
   for (const address of await page.locator("a:has(.brief)").evaluateAll((links) => links.map((link) => link.href))) {
@@ -168,7 +168,7 @@ async function waysIn(colorScheme) {
     await page.goto(address);
     await page.locator(".wb-time").waitFor();
     await page.locator("main:not([data-working])").waitFor();
-    const { x, y, width, height } = await page.locator(".wb-diagram").boundingBox();
+    const { x, y, width, height } = await boxOf(page.locator(".wb-diagram"));
     const board = { x: x - 8, y: y - 2, width: width + 16, height: height + 4 };
     await take(`brief-${address.split(/[=/]/).at(-1)}`, board, 400 / board.width);
   }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { keepFolds } from "./support/chromium.mjs";
+import { boxOf, keepFolds } from "./support/chromium.mjs";
 import { follow, labs, openLab, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -13,7 +13,7 @@ const STILL = { viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" 
 const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
 
 async function isInSight(locator) {
-  const { y, height } = await locator.boundingBox();
+  const { y, height } = await boxOf(locator);
   return y >= 0 && y + height <= locator.page().viewportSize().height;
 }
 

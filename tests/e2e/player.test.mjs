@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { boxOf } from "./support/chromium.mjs";
 import { openLab, preset } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -33,7 +34,7 @@ test("at 200 % zoom the picture and its player fit the window, and nothing cover
   await preset(page, "Two-phase commit");
   await page.locator(".transport").evaluate((player) => player.scrollIntoView({ block: "end" }));
   const [head, picture, player] = await Promise.all(
-    [".masthead", ".stage .fit", ".transport"].map((part) => page.locator(part).boundingBox()),
+    [".masthead", ".stage .fit", ".transport"].map((part) => boxOf(page.locator(part))),
   );
   assert.ok(picture.y >= Math.max(0, head.y + head.height), `the picture begins at ${picture.y}`);
   assert.ok(picture.y + picture.height <= player.y + 1 && player.y + player.height <= 401, `${player.y}`);
@@ -44,7 +45,7 @@ test("an action that is gone leaves the other buttons in their places", async ()
   const { page, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, site, "task=both-copies");
   const buttons = page.locator(".actions > .row button");
-  const third = () => Promise.all([buttons.nth(2).innerText(), buttons.nth(2).boundingBox()]);
+  const third = () => Promise.all([buttons.nth(2).innerText(), boxOf(buttons.nth(2))]);
   await page.locator(".guide", { hasText: "Moves 0/" }).waitFor();
   const before = await third();
   await buttons.first().click();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { started } from "./support/chromium.mjs";
+import { boxOf, started } from "./support/chromium.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 for (const [lab, command] of [
@@ -23,7 +23,7 @@ for (const [lab, command] of [
     const [install, run] = await screen.locator("code").allInnerTexts();
     assert.match(install, /^cargo install /);
     assert.ok(run.startsWith(`faultline ${command}`), run);
-    const { y, height } = await screen.boundingBox();
+    const { y, height } = await boxOf(screen);
     assert.ok(y + height <= 800, `it ends at ${y + height}`);
     assert.deepEqual(await violations(page), []);
     await page.emulateMedia({ colorScheme: "dark" });

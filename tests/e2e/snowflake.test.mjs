@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { smallTexts, violations } from "./support/axe.mjs";
-import { started } from "./support/chromium.mjs";
+import { boxOf, started } from "./support/chromium.mjs";
 import { pause } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -57,7 +57,7 @@ test("a clock is dragged, and a menu has it stepped by NTP", async () => {
   const { page, complaints, close } = await newTab();
   await openLab(page, ONE);
   await pause(page);
-  const box = await clock(page).boundingBox();
+  const box = await boxOf(clock(page));
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.move(x, y);
   await page.mouse.down();

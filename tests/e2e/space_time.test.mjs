@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
+import { boxOf } from "./support/chromium.mjs";
 import { openLab, preset, step } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { loaded } from "./support/waits.mjs";
@@ -100,7 +101,7 @@ test("it is zoomed and moved by buttons, wheel and hand, and follows the playhea
   };
   const apart = async () => {
     const lines = page.locator(".space-time .tick path");
-    const [a, b] = [await lines.nth(0).boundingBox(), await lines.nth(1).boundingBox()];
+    const [a, b] = [await boxOf(lines.nth(0)), await boxOf(lines.nth(1))];
     return Math.abs(b.x - a.x);
   };
   await changed(() => page.getByRole("button", { name: "Zoom in" }).click());
@@ -108,7 +109,7 @@ test("it is zoomed and moved by buttons, wheel and hand, and follows the playhea
   assert.equal(await follow.getAttribute("aria-pressed"), "false", "a hand holds it");
   await follow.click();
   assert.equal(await follow.getAttribute("aria-pressed"), "true");
-  const box = await figure.boundingBox();
+  const box = await boxOf(figure);
   await page.mouse.move(box.x + box.width / 2, box.y + 8);
   const at = await clock(page);
   await changed(async () => {
@@ -132,7 +133,7 @@ test("a place that is clicked is gone to, and what the step changed is listed", 
   const { page, close } = await openRun(50);
   const figure = page.locator(".space-time-panel figure");
   await figure.scrollIntoViewIfNeeded();
-  const box = await figure.boundingBox();
+  const box = await boxOf(figure);
   const before = await clock(page);
   await page.mouse.click(box.x + box.width / 3, box.y + 6);
   await page.waitForFunction((before) => document.querySelector("output.clock").innerText !== before, before);
@@ -179,7 +180,7 @@ for (const colorScheme of ["light", "dark"]) {
       assert.deepEqual(await violations(page, ".space-time-panel"), []);
       const excess = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.ok(excess <= 0, "it is no wider than the screen");
-      const playhead = await page.locator(".space-time .playhead").boundingBox();
+      const playhead = await boxOf(page.locator(".space-time .playhead"));
       const isUpright = playhead.width > playhead.height;
       assert.equal(isUpright, viewport.width < 640, "time goes downward on a narrow screen");
       await close();

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { boxOf } from "./support/chromium.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -27,7 +28,7 @@ test("a menu looks the same in every lab, stands in the window, and scrolls noth
     const scrolled = await page.evaluate(() => scrollY);
     await thing.dispatchEvent("click");
     const menu = page.locator(".pick .sheet:focus-within");
-    const { y, width, height } = await menu.boundingBox();
+    const { y, width, height } = await boxOf(menu);
     assert.ok(y >= 0 && y + height <= 500, `${lab}: from ${y}, ${height} high`);
     const style = (menu) => ["border", "background", "padding"].map((name) => getComputedStyle(menu)[name]);
     looks.add(`${Math.round(width)} ${await menu.evaluate(style)}`);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { WITH_WORKER, hold, launch, open, started } from "./support/chromium.mjs";
+import { boxOf, hold, launch, open, started, WITH_WORKER } from "./support/chromium.mjs";
 import { SLUG, labs } from "./support/lab.mjs";
 import { answer } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
@@ -49,13 +49,13 @@ test("the picture needs no other file, fits a phone, and stays until the lab is 
   await page.goto(site + PAGE, { waitUntil: "commit" });
   await drawn(page).first().waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
-  const place = await drawn(page).first().boundingBox();
+  const place = await boxOf(drawn(page).first());
   rest();
   await page.locator("#app .arriving").waitFor({ state: "attached" });
-  assert.deepEqual(await drawn(page).first().boundingBox(), place);
+  assert.deepEqual(await boxOf(drawn(page).first()), place);
   lab();
   await playable(page);
-  assert.deepEqual(await page.locator("#app .fit svg").first().boundingBox(), place, "nothing jumps");
+  assert.deepEqual(await boxOf(page.locator("#app .fit svg").first()), place, "nothing jumps");
   await close();
 });
 
@@ -120,11 +120,11 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     await page.goto(site + PAGE, { waitUntil: "domcontentloaded" });
     await page.getByRole("navigation", { name: "Contents" }).getByRole("link", { name: "Choosing" }).click();
     const heading = page.getByRole("heading", { name: "Choosing" });
-    const { y } = await heading.boundingBox();
+    const { y } = await boxOf(heading);
     assert.ok(y > 0 && y < 200, `it is at ${y}`);
     program();
     await playable(page);
-    assert.ok(Math.abs((await heading.boundingBox()).y - y) < 2);
+    assert.ok(Math.abs((await boxOf(heading)).y - y) < 2);
     const scrolled = await page.evaluate(() => scrollY);
     await page.keyboard.press("Space");
     await page.waitForFunction((before) => scrollY > before + 200, scrolled);
@@ -169,7 +169,7 @@ test("an address names a section, and without JavaScript its pictures are there 
     } else {
       await page.frameLocator("#static-lesson iframe >> nth=0").locator(".for-wide svg.picture").waitFor();
     }
-    const { y } = await page.getByRole("heading", { name: "The code" }).boundingBox();
+    const { y } = await boxOf(page.getByRole("heading", { name: "The code" }));
     assert.ok(y > 0 && y < 200, `it is at ${y}`);
     assert.deepEqual(complaints, []);
     await close();

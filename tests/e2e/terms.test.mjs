@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { started } from "./support/chromium.mjs";
+import { boxOf, started } from "./support/chromium.mjs";
 import { openLab, pause } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -48,7 +48,7 @@ test("what a knob does is said at its name, below the knob", async () => {
   await knob.locator("label").hover();
   const meaning = page.locator(".meaning");
   await meaning.waitFor();
-  const [stage, box] = [await page.locator(".stage").boundingBox(), await meaning.boundingBox()];
+  const [stage, box] = [await boxOf(page.locator(".stage")), await boxOf(meaning)];
   assert.ok(box.x + box.width <= stage.x, "the picture is not covered");
   await close();
 });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
+import { boxOf, launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -22,7 +22,7 @@ const label = (text) => page.locator("main svg text").getByText(text, { exact: t
 const moved = () => page.locator(".key.moved > text:first-of-type").allTextContents();
 
 async function middle(locator) {
-  const { x, y, width, height } = await locator.boundingBox();
+  const { x, y, width, height } = await boxOf(locator);
   return [x + width / 2, y + height / 2];
 }
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { keepFolds, started } from "./support/chromium.mjs";
+import { boxOf, keepFolds, started } from "./support/chromium.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -11,7 +11,7 @@ const site = process.env.FAULTLINE_URL;
 function newcomer(page) {
   const inSight = async (locator) => {
     await locator.waitFor();
-    const { y, height } = await locator.boundingBox();
+    const { y, height } = await boxOf(locator);
     const isSeen = y >= 0 && y + height <= page.viewportSize().height && (await page.evaluate(() => scrollY)) === 0;
     assert.ok(isSeen, `${locator} is at ${y}`);
     return locator;

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { started } from "./support/chromium.mjs";
+import { boxOf, started } from "./support/chromium.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
 
@@ -27,7 +27,7 @@ async function front(options = {}) {
 }
 
 async function isInView(locator) {
-  const { y, height } = await locator.boundingBox();
+  const { y, height } = await boxOf(locator);
   return y >= 0 && y + height <= locator.page().viewportSize().height;
 }
 
@@ -129,7 +129,7 @@ test("the teacher's examples work: the frame, the task, the solution, and the ta
   const frame = page.frameLocator("iframe");
   await frame.getByRole("button", { name: /^Next/ }).click();
   await until(() => frame.locator("html").evaluate((root) => Math.abs(root.offsetHeight - innerHeight) <= 1));
-  assert.ok((await page.locator("iframe").boundingBox()).height > 300);
+  assert.ok((await boxOf(page.locator("iframe"))).height > 300);
   const framed = (await page.locator("iframe").getAttribute("src")).split("#")[1];
   assert.ok((await page.getByLabel("The code of the frame").innerText()).includes(framed.replace("&", "&amp;")));
   const [, solution] = (await page.getByLabel("The command").textContent()).split("'");

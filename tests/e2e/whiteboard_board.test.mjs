@@ -4,6 +4,7 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { SHORTENER, carry, design, drag, linkTo, middle, onBoard, runs } from "./support/board.mjs";
+import { boxOf } from "./support/chromium.mjs";
 import { openLab, step, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
@@ -103,7 +104,7 @@ test("a verdict opens on its charts, a press shows a moment, and a moved part re
   await page.getByRole("button", { name: "Run and judge" }).click();
   await page.getByRole("button", { name: "Play again" }).waitFor();
   await charts.locator("text", { hasText: "db dies" }).waitFor();
-  const [axis, ruler] = await Promise.all([".wb-seek", ".timeline"].map((it) => page.locator(it).boundingBox()));
+  const [axis, ruler] = await Promise.all([".wb-seek", ".timeline"].map((it) => boxOf(page.locator(it))));
   assert.ok(Math.abs(axis.x - ruler.x) + Math.abs(axis.width - ruler.width) < 2);
   const whole = await charts.locator(".line").first().getAttribute("d");
   await page.locator(".wb-seek").click();
@@ -127,14 +128,14 @@ test("a verdict opens on its charts, a press shows a moment, and a moved part re
   assert.equal(await page.locator(".notice").count(), 0);
   await onBoard(page, "Tidy up").click();
   assert.ok(!(await isAbove()));
-  const { x, width } = await onBoard(page, "db,").boundingBox();
+  const { x, width } = await boxOf(onBoard(page, "db,"));
   await page.mouse.move(900, 450);
   await page.mouse.down({ button: "middle" });
   await page.mouse.move(800, 450);
   await page.mouse.up({ button: "middle" });
-  assert.equal(Math.round(x - (await onBoard(page, "db,").boundingBox()).x), 100);
+  assert.equal(Math.round(x - (await boxOf(onBoard(page, "db,"))).x), 100);
   await onBoard(page, "Zoom in").click();
-  assert.ok((await onBoard(page, "db,").boundingBox()).width > width * 1.2);
+  assert.ok((await boxOf(onBoard(page, "db,"))).width > width * 1.2);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -160,7 +161,7 @@ test("two fingers zoom the board, and move no part that they are on", async () =
   const { page, complaints, close } = await newTab({ ...STILL, ...PHONE });
   await openLab(page, site, "tab=play", "whiteboard");
   await page.getByText("Try: drag “Database” onto db").waitFor();
-  const { x, y, width } = await onBoard(page, "api,").boundingBox();
+  const { x, y, width } = await boxOf(onBoard(page, "api,"));
   const screen = await page.context().newCDPSession(page);
   const touch = (type, ...offsets) =>
     screen.send("Input.dispatchTouchEvent", { type, touchPoints: offsets.map((by, id) => ({ id, x: x + by, y: y + 10 })) });
@@ -168,7 +169,7 @@ test("two fingers zoom the board, and move no part that they are on", async () =
   await touch("touchStart", 10, 70);
   await touch("touchMove", -20, 100);
   await touch("touchEnd");
-  await until(async () => Math.abs((await onBoard(page, "api,").boundingBox()).width / width - 2) < 0.1);
+  await until(async () => Math.abs((await boxOf(onBoard(page, "api,"))).width / width - 2) < 0.1);
   assert.equal(await onBoard(page, "Tidy up").getAttribute("aria-disabled"), "true");
   assert.equal(await page.locator(".wb-try").count(), 0);
   assert.deepEqual(complaints, []);
@@ -192,11 +193,11 @@ test("a folded board has the window, and notes and a title keep its verdict", as
   await openLab(page, site, linkTo(`${OUTAGE}places.parts = { api = [100, -500], db = [200, 0] }`), "whiteboard");
   await onBoard(page, "Sidebar").click();
   await onBoard(page, "Charts").click();
-  const { y, width, height } = await page.locator(".wb-board").boundingBox();
+  const { y, width, height } = await boxOf(page.locator(".wb-board"));
   assert.ok((width * height) / (1280 * 800) > 0.8);
   await onBoard(page, "Judge").click();
   await standing.getByText("No.").waitFor();
-  assert.ok((await onBoard(page, "Connect api").boundingBox()).y > y + 34);
+  assert.ok((await boxOf(onBoard(page, "Connect api"))).y > y + 34);
 
   await onBoard(page, "Add a title").click();
   await page.keyboard.type("Our shop\n");

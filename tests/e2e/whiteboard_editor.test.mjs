@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { design, drag, linkTo, onBoard, runs } from "./support/board.mjs";
-import { loadAnew } from "./support/chromium.mjs";
+import { boxOf, loadAnew } from "./support/chromium.mjs";
 import { openLab, preset } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
@@ -93,8 +93,8 @@ test("on a phone the board stays in sight above the steps and a part's panel", a
   await runs(page, "machines = 2");
   await button("Kill").tap();
   await page.locator(".stage text", { hasText: /^1 (of 2 )?dead/ }).first().waitFor();
-  const picture = await page.locator(".stage").boundingBox();
-  const panel = await editor.locator(".editor-machines").boundingBox();
+  const picture = await boxOf(page.locator(".stage"));
+  const panel = await boxOf(editor.locator(".editor-machines"));
   assert.ok(picture.y >= 0 && picture.y + picture.height <= panel.y + 1, JSON.stringify({ picture, panel }));
   assert.ok(panel.y + panel.height <= PHONE.viewport.height + 1);
   assert.deepEqual(complaints, []);

@@ -5,6 +5,7 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { design, drag, linkTo, onBoard, runs } from "./support/board.mjs";
+import { boxOf } from "./support/chromium.mjs";
 import { link } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
@@ -42,7 +43,7 @@ test("three gestures from the front page start a retry storm, which lasts until 
   assert.deepEqual(await violations(page), []);
   await page.getByRole("button", { name: "Retry storm" }).click();
 
-  const { x, y, width } = await page.getByRole("slider", { name: "Load" }).boundingBox();
+  const { x, y, width } = await boxOf(page.getByRole("slider", { name: "Load" }));
   await page.mouse.move(x + width / 3, y + 18);
   await page.mouse.down();
   await page.mouse.move(x + width, y + 18);
@@ -69,7 +70,7 @@ test("the drawing is back in its place after Text is closed", async () => {
   await page.goto(`${site}#/board?${linkTo(SHOP + "places.parts = { api = [200, 0], db = [700, 0] }")}`);
   await onBoard(page, "api,").click();
   await page.keyboard.press("Escape");
-  const left = async () => Math.round((await onBoard(page, "db,").boundingBox()).x);
+  const left = async () => Math.round((await boxOf(onBoard(page, "db,"))).x);
   const before = await left();
   await press(page, "Text");
   await until(async () => (await left()) < before);

@@ -4,6 +4,7 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { SHORTENER, design, drag, linkTo, middle, onBoard, runs } from "./support/board.mjs";
+import { boxOf } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
@@ -121,7 +122,7 @@ test("a finger selects several, and copies, pastes, moves and deletes them", asy
 
 test("nothing moves on a drop, an undo or a resize", async () => {
   const { page, complaints, close } = await openBoard(EMPTY);
-  const board = await page.locator(".wb-board").boundingBox();
+  const board = await boxOf(page.locator(".wb-board"));
   const first = [board.x + 180, board.y + 220];
   const still = async (gesture) => {
     const [before, text] = [await boxes(page), design(page)];
@@ -139,7 +140,7 @@ test("nothing moves on a drop, an undo or a resize", async () => {
   await still(() => page.keyboard.press("Control+z"));
   const before = await boxes(page);
   await page.setViewportSize({ width: 1280, height: 900 });
-  await until(async () => (await page.locator(".wb-ground").boundingBox()).height > board.height + 20);
+  await until(async () => (await boxOf(page.locator(".wb-ground"))).height > board.height + 20);
   assert.deepEqual([await movedSince(page, before), complaints], ["", []]);
   await close();
 });

@@ -2,6 +2,7 @@
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
 
+import { boxOf } from "./chromium.mjs";
 import { openStudio, playFor, rewind } from "./studio.mjs";
 
 const SIZE = { width: 960, height: 560 };
@@ -13,7 +14,7 @@ async function perform(page, shoot) {
   await rewind(page, "hash-ring", 4);
   await playFor(page, 500);
   await shoot(1500);
-  const [ring, shard] = await Promise.all([".arcs", ".drag-handle"].map((part) => page.locator(part).boundingBox()));
+  const [ring, shard] = await Promise.all([".arcs", ".drag-handle"].map((part) => boxOf(page.locator(part))));
   await page.mouse.move(shard.x + shard.width / 2, shard.y + shard.height / 2);
   await page.mouse.down();
   for (let turn = 0.32; turn < 0.96; turn += 0.02) {

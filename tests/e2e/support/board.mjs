@@ -1,6 +1,7 @@
 // The whiteboard's board, as a mouse, a finger and a keyboard use it.
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 
+import { boxOf } from "./chromium.mjs";
 import { link } from "./lab.mjs";
 import { until } from "./waits.mjs";
 
@@ -18,7 +19,7 @@ export const runs = (page, words) => until(() => design(page).includes(words));
 export const onBoard = (page, name) => page.locator(".wb-board").getByRole("button", { name: new RegExp(`^${name}`) });
 
 export async function middle(page, name) {
-  const { x, y, width, height } = await onBoard(page, name).boundingBox();
+  const { x, y, width, height } = await boxOf(onBoard(page, name));
   return [x + width / 2, y + height / 2];
 }
 

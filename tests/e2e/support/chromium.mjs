@@ -147,3 +147,12 @@ export async function hold(page, pattern) {
   await page.route(pattern, (route) => released.then(() => route.continue()));
   return release;
 }
+
+// Where an element is. Playwright finds it and measures it in two steps, and gives null if a redraw replaced it between.
+export async function boxOf(locator) {
+  for (;;) {
+    const box = await locator.boundingBox();
+    if (box) return box;
+    await locator.waitFor();
+  }
+}

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 
 import { violations } from "./axe.mjs";
+import { boxOf } from "./chromium.mjs";
 import { follow } from "./lab.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
@@ -135,7 +136,7 @@ async function breakOnPhone(page) {
   await page.locator(".wb-time + .transport").evaluateAll((players) => players[0]?.scrollIntoView({ block: "end" }));
   const controls = ["Copy link", "Menu", "Play", "Break it"].map((name) => button(page, name));
   for (const part of [...controls, page.locator(".stage .fit")]) {
-    const { x, y, width, height } = await part.boundingBox();
+    const { x, y, width, height } = await boxOf(part);
     assert.ok(x + width <= 390 && y + height <= 844, `${part}`);
   }
   const before = await places(page);
