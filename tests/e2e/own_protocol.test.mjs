@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 
 import { violations } from "./support/axe.mjs";
-import { boxOf, loadAnew, started } from "./support/chromium.mjs";
+import { boxOf, hold, loadAnew, started } from "./support/chromium.mjs";
 import { natively, openLab, step, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -308,6 +308,8 @@ test("the tab Check searches the user's script, and a teacher makes a task of it
 
 test("on a phone the story's end leads to the editor, which comes before the picture", async () => {
   const { page, complaints, close } = await newTab({ ...STILL, viewport: { width: 390, height: 844 } });
+  // On a slow line, the sequence diagram arrives after the page has scrolled to it.
+  const release = await hold(page, /board.own.protocol/);
   await openLab(page, site, "story=end", LAB);
   await press(page, "Write a script");
   await shows(page, OPENING);
@@ -317,8 +319,9 @@ test("on a phone the story's end leads to the editor, which comes before the pic
   await press(page, "What a node can do");
   await press(page, "Step through them");
   await isAt(page, 1);
-  await assertInSight(page, ".transport");
+  release();
   await assertInSight(page, "#op-step-1");
+  await assertInSight(page, ".transport");
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(complaints, []);
