@@ -322,6 +322,11 @@ test("on a phone the story's end leads to the editor, which comes before the pic
   release();
   await assertInSight(page, "#op-step-1");
   await assertInSight(page, ".transport");
+  await press(page, "Network");
+  await press(page, "Break it");
+  await press(page, "Step through them");
+  await assertInSight(page, "#op-step-1");
+  await assertInSight(page, ".transport");
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(complaints, []);
