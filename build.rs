@@ -24,6 +24,12 @@ fn main() -> io::Result<()> {
         return watch("build.rs");
     }
     println!("cargo::rustc-cfg=page");
+    if let Some(flag) = flag_for_this_machine().filter(|_| is_wasm) {
+        println!(
+            "cargo::error=the flag `{flag}` is for this machine, and breaks a build for browsers. Unset RUSTFLAGS for \
+             this command, or move the flag to `build.rustflags` in your cargo configuration."
+        );
+    }
     if env::var_os("CARGO_FEATURE_SPLIT").is_some() {
         println!("cargo::rustc-link-arg-bins=--emit-relocs");
     }
@@ -35,6 +41,19 @@ fn main() -> io::Result<()> {
     fs::write(Path::new(&out).join("code_slugs.rs"), format!("&{slugs:?}"))?;
     fs::write(Path::new(&out).join("code.rs"), format!("&[{}]", code.join(",\n")))?;
     fs::write(Path::new(&out).join("lines.txt"), lines)
+}
+
+/// A flag with which the page would fail only after minutes, in the linker or in wasm-bindgen. Under Trunk and
+/// wasm-pack, a variable overrides `.cargo/config.toml`.
+fn flag_for_this_machine() -> Option<String> {
+    const WASM_CPUS: [&str; 4] = ["generic", "mvp", "lime1", "bleeding-edge"];
+    let flags = env::var("CARGO_ENCODED_RUSTFLAGS").unwrap_or_default();
+    let flags = || flags.split('\x1f');
+    let cpu = flags().rfind(|flag| flag.contains("target-cpu="));
+    let cpu = cpu.filter(|flag| !WASM_CPUS.iter().any(|name| flag.ends_with(name)));
+    let is_for_cc =
+        |flag: &&str| ["-fuse-ld=", "--ld-path=", "-Wl,"].iter().any(|part| flag.contains(part));
+    cpu.or_else(|| flags().find(is_for_cc)).map(str::to_owned)
 }
 
 /// Has this script run again when a path below the workspace root changes.

@@ -4,6 +4,8 @@
 //
 // It keeps files of one release for use without a connection. A file is kept only if it has the digest that
 // this release lists, so a store never holds two versions, nor any answer of a companion.
+//
+// Another app may take over the address. The worker leaves that app's pages as they are, and removes itself.
 "use strict";
 
 // The bundler writes the release in: each file with its digest, unless its name ends with that, and which files
@@ -20,11 +22,19 @@ const STORE = STORES + release.id;
 const WANTED = `faultline.wanted ${site}`;
 // A host that is silent for so long counts as out of reach, where a kept file can answer.
 const PATIENCE_MS = 4000;
+// Of that time, the host gets so much to show that it has another site.
+const PROBE_MS = 1000;
+// How the pages of the app begin (index.html), and within how many bytes.
+const PAGE_MARK = "data-faultline";
+const MARK_BYTES = 160;
 const ISOLATION = {
   "Cross-Origin-Opener-Policy": "same-origin",
   "Cross-Origin-Embedder-Policy": "require-corp",
   "Cross-Origin-Resource-Policy": "same-origin",
 };
+
+// A page that was opened before the worker removed itself still sends its requests here.
+let isRemoved = false;
 
 // Until all wanted files of this release are here, the previous worker goes on with its own.
 addEventListener("install", (event) => {
@@ -43,15 +53,64 @@ addEventListener("fetch", (event) => {
   const { request } = event;
   const file = fileOf(request.url);
   // A browser asks "only-if-cached" across modes in its developer tools; fetch would throw.
-  if (file === undefined || (request.cache === "only-if-cached" && request.mode !== "same-origin")) {
+  if (isRemoved || file === undefined || (request.cache === "only-if-cached" && request.mode !== "same-origin")) {
     return;
   }
   if (request.method === "GET" && digests.has(file)) {
-    event.respondWith(serve(event, file).then(isolated));
-  } else if (request.mode === "navigate" || request.destination === "worker") {
-    event.respondWith(fetch(request).then(isolated));
+    event.respondWith(serve(event, file).then((response) => isolatedIfOwn(event, file, response)));
+  } else if (request.method === "GET" && (request.mode === "navigate" || file === "worker.js")) {
+    event.respondWith(fetch(request).then((response) => isolatedIfOwn(event, file, response)));
   }
 });
+
+// Only the app's pages and its worker need the headers. Any other page may be that of a new site.
+/** @param {FetchEvent} event @param {string} file @param {Response} response */
+async function isolatedIfOwn(event, file, response) {
+  if (event.request.mode !== "navigate") {
+    const isOwnWorker = file === "worker.js" && (await response.clone().text()).includes("module_or_path");
+    return isOwnWorker ? isolated(response) : response;
+  }
+  if ((await beginning(response)).includes(PAGE_MARK)) {
+    return isolated(response);
+  }
+  event.waitUntil(leaveIfGone());
+  return response;
+}
+
+// The first bytes of a page. The rest may take long to come.
+/** @param {Response} response */
+async function beginning(response) {
+  const isPage = response.headers.get("content-type")?.includes("html");
+  const reader = isPage ? response.clone().body?.getReader() : undefined;
+  let text = "";
+  while (reader && text.length < MARK_BYTES) {
+    const { value } = await reader.read();
+    if (!value) {
+      break;
+    }
+    text += new TextDecoder().decode(value.subarray(0, MARK_BYTES));
+  }
+  reader?.cancel().catch(() => {});
+  return text;
+}
+
+// Removes this worker and its stores if the host says that it lacks this script, or answers with something else. A
+// host that is out of reach, fails or wants a login says neither.
+async function leaveIfGone() {
+  const answer = await fetch(location.href, { cache: "no-store" }).catch(() => {});
+  const script = answer?.ok ? await answer.text().catch(() => PAGE_MARK) : undefined;
+  if (script === undefined ? ![404, 410].includes(answer?.status ?? 0) : script.includes(PAGE_MARK)) {
+    return false;
+  }
+  isRemoved = true;
+  await registration.unregister();
+  const stores = await caches.keys().catch(() => []);
+  await Promise.all(stores.filter((name) => name.startsWith(STORES) || name === WANTED).map((name) => caches.delete(name)));
+  return true;
+}
+
+/** @param {number} ms */
+const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 // An address relative to the site, where it is within the site. A page has that of its folder.
 /** @param {string} address */
@@ -70,9 +129,11 @@ async function serve(event, file) {
   }
   const asked = fetch(event.request);
   if (kept) {
-    /** @type {Promise<Response>} */
-    const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, kept));
-    return Promise.race([asked.then((came) => (came.status < 500 ? came : kept), () => kept), late]);
+    const good = asked.then((came) => (came.status < 500 ? came : undefined), () => kept);
+    const came = await Promise.race([good, sleep(PATIENCE_MS - PROBE_MS)]);
+    // A new site may be slow or fail too, and the kept page must not hide it.
+    const fallback = async () => ((await Promise.race([leaveIfGone(), sleep(PROBE_MS)])) ? asked : kept);
+    return came instanceof Response ? came : fallback();
   }
   try {
     const came = await asked;
@@ -89,10 +150,6 @@ async function serve(event, file) {
 
 /** @param {Response} response */
 function isolated(response) {
-  // An opaque or redirected-by-hand answer has no headers that could be set.
-  if (response.status === 0) {
-    return response;
-  }
   const headers = new Headers(response.headers);
   for (const [name, value] of Object.entries(ISOLATION)) {
     // The companion lets other sites frame its pages.
@@ -101,8 +158,7 @@ function isolated(response) {
     }
   }
   const { status, statusText } = response;
-  const body = [101, 204, 205, 304].includes(status) ? null : response.body;
-  return new Response(body, { status, statusText, headers });
+  return new Response(response.body, { status, statusText, headers });
 }
 
 // Keeps some addresses, and at most so many missing files of a group. Says how much of the group is kept.

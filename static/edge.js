@@ -54,7 +54,7 @@ addEventListener("message", (event) => {
 
 addEventListener("fetch", (event) => {
   const { request } = event;
-  if (request.method === "GET" && request.url.startsWith(folder)) {
+  if (request.method === "GET" && ["demo/", "site/"].some((origin) => request.url.startsWith(folder + origin))) {
     event.respondWith(serve(request, meanwhile(event)));
   }
 });

@@ -3,9 +3,6 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
-    if cfg!(feature = "in-workspace") {
-        return std::process::ExitCode::SUCCESS;
-    }
     start::test_prototypes(std::env::args_os().skip(1).collect())
 }
 

@@ -17,43 +17,17 @@ use flate2::write::GzEncoder;
 /// Names the folder of a built site.
 const PACK: &str = "FAULTLINE_PACK";
 
-/// What the site is made of.
-const INPUTS: [&str; 22] = [
-    "Cargo.lock",
-    "Cargo.toml",
-    "THIRD-PARTY.txt",
-    "build.rs",
-    "crates/chapters",
-    "crates/design",
-    "crates/edge_worker",
-    "crates/kernel",
-    "crates/lab_kit",
-    "crates/labs",
-    "crates/lesson_macro",
-    "crates/libs",
-    "crates/text",
-    "crates/widgets",
-    "docs",
-    "examples",
-    "prototypes",
-    "index.html",
-    "package-lock.json",
-    "src",
-    "static",
-    "style",
-];
-
 /// Copies beside a site's files that a host keeps for those who take them; here every file is packed.
 const COPIES: [&str; 2] = ["br", "gz"];
 
 fn main() -> Result<()> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let root = bundler::workspace_root().context("this package stands in Faultline's folder")?;
     let out = PathBuf::from(env::var_os("OUT_DIR").context("cargo says where to put files")?);
     println!("cargo::rerun-if-env-changed={PACK}");
     let site = match env::var_os(PACK) {
         Some(folder) => PathBuf::from(folder),
         None => {
-            for input in INPUTS {
+            for input in bundler::INPUTS {
                 println!("cargo::rerun-if-changed={}", root.join(input).display());
             }
             make(&root, &out)?
@@ -99,8 +73,7 @@ fn compile(root: &Path, out: &Path, build: Build) -> Result<PathBuf> {
         .current_dir(root)
         .args(build.arguments())
         .env("CARGO_TARGET_DIR", &target)
-        // They are meant for the program around the page.
-        .env_remove("CARGO_ENCODED_RUSTFLAGS")
+        .envs([bundler::RUSTFLAGS])
         .env_remove("CARGO_BUILD_TARGET")
         .status()?;
     ensure!(status.success(), "the page could not be compiled");

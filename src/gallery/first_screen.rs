@@ -5,7 +5,7 @@ use super::thumb::{THUMB, ThumbProps};
 use crate::shell::route::Route;
 use crate::ui::lab_ref::LabRef;
 use lab_kit::Listing;
-use labs::roles::{self, Role};
+use lab_list::roles::{self, Role};
 use widgets::tag;
 use widgets::tag::Tag;
 

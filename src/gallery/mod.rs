@@ -13,8 +13,8 @@ use crate::shell::route::Route;
 use crate::shell::theme::ThemeSwitch;
 use crate::ui::lab_ref::LabRef;
 use lab_kit::Listing;
-use labs::path::{LEVELS, Level};
-use labs::roles::FEATURED;
+use lab_list::path::{LEVELS, Level};
+use lab_list::roles::FEATURED;
 use search::{Found, Search, SearchMsg};
 use std::rc::Rc;
 use thumb::{THUMB, ThumbProps};
@@ -98,7 +98,7 @@ impl Gallery {
     /// The featured labs, and then the other labs of each chapter.
     fn labs(&self, ctx: &Context<Self>) -> Tag {
         let card = |lab: &'static Listing| self.pointable(ctx, lab, &Route::lab(lab.card.slug));
-        let featured = FEATURED.into_iter().filter_map(labs::listed);
+        let featured = FEATURED.into_iter().filter_map(lab_list::listed);
         let featured = tag!(ul, class: "featured", "aria-label": "Labs to begin with")
             .children(featured.map(|lab| first_screen::featured(lab, card(lab))));
         let mut chapters = tag!(div, class: "chapters").child(featured);
@@ -142,7 +142,7 @@ fn link(route: &Route, text: &'static str) -> Tag {
 fn done(lab: &Listing) -> Option<String> {
     let progress = Progress::of(lab.card.slug);
     let solved =
-        if labs::replaced::has_replacements(lab.card.slug) { 0 } else { progress.solved() };
+        if lab_list::replaced::has_replacements(lab.card.slug) { 0 } else { progress.solved() };
     match (progress.has(progress::STORY), solved) {
         (false, 0) => None,
         (true, 0) => Some("✓ Story seen".to_owned()),
@@ -172,7 +172,7 @@ fn card_to(lab: &'static Listing, is_live: bool, route: &Route) -> Tag {
     let thumb = tag!(div, class: "thumb", "aria-hidden": "true", title: lab.picture)
         .children(still(lab.card.slug));
     let minutes =
-        labs::minutes::of(lab).map(|minutes| tag!(i).text(format!("{minutes} min story")));
+        lab_list::minutes::of(lab).map(|minutes| tag!(i).text(format!("{minutes} min story")));
     let (name, rest) =
         lab.card.title.split_at(lab.card.title.find(": ").unwrap_or(lab.card.title.len()));
     tag!(a, class: "card", href: route.write())

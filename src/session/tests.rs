@@ -12,7 +12,7 @@ fn always() -> bool {
 }
 
 fn each_lab(test: impl Fn(Session)) {
-    for entry in labs::entries() {
+    for entry in lab_list::entries() {
         test(Session::new(entry).expect("the opening preset makes a machine"));
     }
 }
@@ -279,7 +279,7 @@ fn every_run_ends_or_pauses_within_two_minutes() {
 
 /// Tests each lab whose system is a text, with a function that makes the message for a new text.
 fn each_lab_with_a_text(test: impl Fn(Session, &dyn Fn(&str) -> Msg)) {
-    let labs: Vec<_> = labs::entries().filter_map(|it| Some((it, it.document?))).collect();
+    let labs: Vec<_> = lab_list::entries().filter_map(|it| Some((it, it.document?))).collect();
     assert!(!labs.is_empty());
     for (entry, key) in labs {
         let write = |text: &str| Msg::of_view(entry, [key, "=", &document::pack(text)].concat());
@@ -360,7 +360,7 @@ fn the_end_of_a_judged_run_has_the_text_and_the_seed_but_no_turned_knob() {
 
 /// A lab's *Play* on a day in 2027, where results stand there at once.
 fn by_hand(slug: &str, clock: fn() -> f64) -> Session {
-    let session = Session::new(labs::find(slug).unwrap()).unwrap();
+    let session = Session::new(lab_list::find(slug).unwrap()).unwrap();
     let mut session = session.with_autoplay(Autoplay::Never).with_clock(clock);
     session.open_play();
     assert!(session.is_waiting() && session.is_opening(), "{slug}");
@@ -405,7 +405,7 @@ fn breaking_a_used_up_shop_begins_again_and_leaves_a_ghost() {
 #[test]
 fn break_it_skips_ahead_to_its_moment_but_never_back() {
     let broken_after = |steps| {
-        let mut session = Session::new(labs::find("three-phase-commit").unwrap()).unwrap();
+        let mut session = Session::new(lab_list::find("three-phase-commit").unwrap()).unwrap();
         session.open_play();
         session.run.advance(Time::END, steps);
         session.apply(Msg::Break);

@@ -143,6 +143,19 @@ impl Component for App {
     }
 }
 
+/// A link to the same run in the lab that a name probably means. It needs the search, which a first visit does not load.
+fn suggestion((name, mut route): (String, Route)) -> Html {
+    let Some(card) = lab_list::names::suggestions(&name).first().copied() else {
+        return tag!(p, hidden: true).into();
+    };
+    match &mut route {
+        Route::Lab { slug, .. } | Route::Compare { slug, .. } => *slug = card.slug.to_owned(),
+        other => *other = Route::lab(card.slug),
+    }
+    let link = tag!(a, href: route.write()).text(card.title);
+    tag!(p).text("Did you mean ").child(link).text("?").into()
+}
+
 impl App {
     /// Loads a page that shows no lab, where it is wanted and not here.
     fn fetch_list(&self, ctx: &Context<Self>) {
@@ -164,18 +177,15 @@ impl App {
 
     /// Says what does not exist, and leads to the same run in the lab that was probably meant.
     fn not_found(&self, kind: &str, name: &str) -> Html {
-        let meant = labs::nearest(name.rsplit('/').next().unwrap_or(name)).map(|lab| {
-            let mut route = self.route.clone();
-            match &mut route {
-                Route::Lab { slug, .. } | Route::Compare { slug, .. } => {
-                    *slug = lab.card.slug.to_owned()
-                }
-                other => *other = Route::lab(lab.card.slug),
-            }
-            let link = tag!(a, href: route.write()).text(lab.card.title);
-            tag!(p).text("Did you mean ").child(link).text("?")
-        });
-        message(None, "Nothing is here", format!("There is no {kind} “{name}”."), meant)
+        let asked = (name.rsplit('/').next().unwrap_or(name).to_owned(), self.route.clone());
+        let meant =
+            lab_kit::apart!(page_suggestion, asked, |asked: (String, Route)| suggestion(asked));
+        message(
+            None,
+            "Nothing is here",
+            format!("There is no {kind} “{name}”."),
+            Some(tag!(div).child(meant)),
+        )
     }
 
     fn list(&self, title: &'static str, page: &Chunk<Draw<()>>) -> Html {
@@ -200,7 +210,7 @@ fn drawn<P>(page: &'static Chunk<Draw<P>>, props: P) -> Html {
 /// The lab of a route, where there is one.
 fn lab_of(route: &Route) -> Option<LabRef<Listing>> {
     match route {
-        Route::Lab { slug, .. } | Route::Compare { slug, .. } => labs::listed(slug).map(LabRef),
+        Route::Lab { slug, .. } | Route::Compare { slug, .. } => lab_list::listed(slug).map(LabRef),
         _ => None,
     }
 }

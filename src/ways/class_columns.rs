@@ -1,6 +1,6 @@
 //! How the table of a class was read, and the controls that choose other columns.
 
-use labs::marking::submissions::{Choice, Reading};
+use lab_list::marking::submissions::{Choice, Reading};
 use web_sys::HtmlSelectElement;
 use widgets::tag;
 use widgets::tag::Tag;

@@ -9,8 +9,8 @@ use lab_kit::check::findings::{Count, Order};
 use lab_kit::check::scope::ticks;
 use lab_kit::web::real::Work;
 use lab_kit::{Chunk, Entry, Listing, Missing, chunk};
-use labs::comparisons::Task;
-use labs::search::Job;
+use lab_list::comparisons::Task;
+use lab_list::search::Job;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
@@ -55,7 +55,7 @@ fn throw(why: String) {
 
 fn listen() {
     let Some(scope) = scope() else { return };
-    match labs::listed(&scope.name()) {
+    match lab_list::listed(&scope.name()) {
         Some(lab) => spawn_local(async move {
             match bring_work(lab).await {
                 Ok(work) => work.into_iter().for_each(|work| work_for(&scope, work)),
@@ -85,7 +85,7 @@ async fn bring_work(lab: &'static Listing) -> Result<Option<Work>, String> {
 
 /// How to search, with what is compiled for the lab of this slug.
 async fn bring_search(slug: &str) -> Result<Searching, Missing> {
-    if let Some(entry) = labs::find(slug) {
+    if let Some(entry) = lab_list::find(slug) {
         entry.load_search().await?;
     }
     SEARCH.load(|_| ()).await
@@ -122,7 +122,7 @@ fn serve_errands(scope: &DedicatedWorkerGlobalScope) {
 
 /// Runs an errand once its lab is here.
 async fn run(errand: &Errand, bench: &RefCell<Option<Bench>>) {
-    if let Some(lab) = labs::listed(errand.slug())
+    if let Some(lab) = lab_list::listed(errand.slug())
         && let Err(why) = bring(lab).await
     {
         return post(&Reply::Failed(why));
@@ -185,7 +185,7 @@ fn search(order: &Order, bounds: Bounds) {
 
 /// Plays the settings of a search, and reports the ticked laws that break.
 fn play(order: &Order, bounds: Bounds, ticked: &[usize]) {
-    let broken = labs::find(&order.slug).map(|entry| {
+    let broken = lab_list::find(&order.slug).map(|entry| {
         ticks::broken_in_runs(
             entry,
             order,
@@ -200,11 +200,13 @@ fn play(order: &Order, bounds: Bounds, ticked: &[usize]) {
 /// Computes a row of the list of numbers. To cancel it, the page ends the worker.
 fn compute(slug: &str, task: &str) {
     let began = now_ms();
-    post(&match labs::find(slug).zip(Task::read(task)).map(|(entry, task)| task.compute(entry)) {
-        Some(Ok(found)) => Reply::Computed(found.say(), (now_ms() - began) as u32),
-        Some(Err(why)) => Reply::Failed(why),
-        None => Reply::Failed(format!("“{slug}” has no task “{task}”")),
-    });
+    post(
+        &match lab_list::find(slug).zip(Task::read(task)).map(|(entry, task)| task.compute(entry)) {
+            Some(Ok(found)) => Reply::Computed(found.say(), (now_ms() - began) as u32),
+            Some(Err(why)) => Reply::Failed(why),
+            None => Reply::Failed(format!("“{slug}” has no task “{task}”")),
+        },
+    );
 }
 
 /// The size of this worker's memory in bytes. It never shrinks.

@@ -101,3 +101,23 @@ test("before a person's own origin there are no switches, and its URLs can be pa
   assert.deepEqual(await violations(page), []);
   await close();
 });
+
+test("the panel shows the header that decided, and why the origin gave no response", async () => {
+  const { page, close } = await newTab();
+  let fetched;
+  await openPanel(page);
+  await page.route("**/edge/fetch?*", async (route) => {
+    const usual = await (await route.fetch()).json();
+    await route.fulfill(fetched ? { json: { ...usual, ...fetched } } : { status: 504, body: "<html>" });
+  });
+  const shows = async (...texts) => {
+    await button(page, "Fetch").click();
+    for (const text of texts) await panel(page).getByText(text).first().waitFor();
+  };
+  await shows("the companion did not answer in time");
+  fetched = { fields: [["cache-control", "max-age=0"], ["cdn-cache-control", "max-age=600"], ["cache-status", "edge; hit; ttl=9"]] };
+  await shows("CDN-Cache-Control: max-age=600", "The edge may serve a copy for 600 s.", "The edge follows CDN-Cache-Control instead.");
+  fetched = { status: 502, text: "the origin’s certificate has expired\n", fields: [["cache-status", "edge; fwd=uri-miss; detail=no-answer"]] };
+  await shows("because the origin’s certificate has expired.");
+  await close();
+});

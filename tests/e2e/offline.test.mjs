@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -176,4 +177,41 @@ test("a new release replaces what is kept as a whole, or not at all", async (t) 
   assert.deepEqual(await releasesOffline(), [true, true]);
   await close();
   await host.close();
+});
+
+// Visits the site, and then has `app` answer at its address. Returns a tab there.
+async function afterVisit(t, app) {
+  const host = await serveFolder(process.env.FAULTLINE_SITE, "/");
+  const { page, close } = await open(browser, WITH_WORKER);
+  t.after(close);
+  await visit(page, `${host.url}#/lab/${SLUG}`);
+  await labIsKept(page);
+  await page.goto("about:blank");
+  await host.close();
+  const server = createServer(app);
+  await new Promise((resolve) => server.listen(new URL(host.url).port, "127.0.0.1", resolve));
+  t.after(() => server.close().closeAllConnections());
+  await page.goto(host.url);
+  return page;
+}
+
+const workers = (page) => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length);
+const answerWithPage = (response, status) => response.writeHead(status, { "content-type": "text/html" }).end("<title>Another app</title>");
+
+for (const [kind, app] of Object.entries({
+  "lacks the worker's script": ({ url }, response) => answerWithPage(response, url === "/" ? 200 : 404),
+  "answers each path with its page": (_, response) => answerWithPage(response, 200),
+  "has an error": ({ url }, response) => answerWithPage(response, url === "/" ? 500 : 404),
+})) {
+  test(`another app that ${kind} is left as it is, and the worker removes itself`, async (t) => {
+    const page = await afterVisit(t, app);
+    assert.deepEqual([await page.title(), await page.evaluate(() => crossOriginIsolated)], ["Another app", false]);
+    await until(async () => (await workers(page)) === 0 && Object.keys(await stores(page, "faultline.")).length === 0);
+  });
+}
+
+test("a host that fails for a while has not lost the site", async (t) => {
+  const page = await afterVisit(t, (_, response) => answerWithPage(response, 503));
+  await started(page);
+  assert.equal(await workers(page), 1);
 });

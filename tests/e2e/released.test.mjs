@@ -1,6 +1,7 @@
 // What the releases left in browsers and in bookmarks opens whole.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { inflateRawSync } from "node:zlib";
 
@@ -168,4 +169,61 @@ test("links of the board, of its review and of a report of format 2 show what th
     }
   }
   assert.deepEqual(complaints, []);
+});
+
+test("interviews of format 3 and the progress of a story open whole", async () => {
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
+  await page.goto(`${site}#/teach`);
+  await page.evaluate((all) => Object.assign(localStorage, all), sample("bca53e20/local-storage.json"));
+  await loadAnew(page, site, "#/interview/mock/payments");
+  await see(page, /4 of 20.*1 of 13/s);
+  await page.goto(`${site}#/interview/mock/rate-limiter`);
+  await page.waitForFunction(() => [...document.querySelectorAll(".mock input")].some(({ value }) => value === "50k"));
+  await page.goto(`${site}#/`);
+  await page.locator('a.card[href^="#/lab/two-phase-commit"]', { hasText: "✓" }).first().waitFor();
+  assert.deepEqual(complaints, []);
+});
+
+const COPIED = {
+  "interview:report": [/Payment service/, /4 of 20.*1 of 13/s],
+  "copied:id": [/235812126193745920/, /2027-01-04/, /23:02:25\.985/],
+  "copied:ring": [/507/, /95\.3/],
+};
+
+test("a report of format 3, and links below a lab's static page, show what they did", async () => {
+  const rows = read("bca53e20/board.tsv").trim().split("\n").slice(1).map((row) => row.split("\t"));
+  assert.deepEqual(rows.map(([name]) => name), Object.keys(COPIED));
+  for (const [name, address] of rows) {
+    const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
+    await page.goto(site + address);
+    for (const words of COPIED[name]) {
+      await see(page, words);
+    }
+    assert.deepEqual(complaints, []);
+    await close();
+  }
+});
+
+test("the front page's links lead to their labs, and each static page has its anchors", async () => {
+  const addresses = read("bca53e20/addresses.txt").trim().split("\n");
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
+  for (const address of addresses.filter((address) => address.startsWith("#"))) {
+    await loadAnew(page, site, address);
+    const name = /real/.test(address) ? "For real" : "Play";
+    await page.getByRole("tab", { name, selected: true }).waitFor();
+    const room = new URLSearchParams(address.split("?")[1]).get("real");
+    await see(page, room ?? "");
+  }
+  assert.deepEqual(complaints, []);
+  // Only the released site has static pages.
+  if (!existsSync(join(process.env.FAULTLINE_SITE, ".chunks.json"))) return;
+  const anchors = addresses.filter((address) => address.startsWith("lab/two-phase-commit/#")).map((address) => address.split("#")[1]);
+  for (const address of addresses.filter((address) => address.startsWith("lab/"))) {
+    const [path, anchor] = address.split("#");
+    const answer = await fetch(site + path);
+    const html = await answer.text();
+    assert.ok(answer.ok, address);
+    const wanted = anchor ? [anchor] : anchors.filter((name) => name !== "code" && path !== "lab/on-call/");
+    assert.deepEqual(wanted.filter((name) => !html.includes(`id="${name}"`)), [], address);
+  }
 });

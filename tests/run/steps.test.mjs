@@ -30,13 +30,13 @@ exec "$REAL_CARGO" "$@"
 `;
 
 // Starts as in a clone in which all labs were never built.
-async function cargoRun(t) {
+async function cargoRun(t, options = [], variables = {}) {
   const gates = mkdtempSync(join(tmpdir(), "faultline-run-"));
   writeFileSync(join(gates, "cargo"), GATE, { mode: 0o755 });
   rmSync(join(sites, "quick-site"), { recursive: true, force: true });
   rmSync(join(sites, "first-site"), { recursive: true, force: true });
   const cargo = execFileSync("sh", ["-c", "command -v cargo"], { encoding: "utf8" }).trim();
-  const child = spawn(cargo, ["run", "--quiet"], {
+  const child = spawn(cargo, ["run", "--quiet", "--", ...options], {
     env: {
       ...process.env,
       PATH: gates + delimiter + process.env.PATH,
@@ -47,6 +47,7 @@ async function cargoRun(t) {
       FAULTLINE_LISTEN: "127.0.0.1:0",
       FAULTLINE_EDGE: "127.0.0.1:0",
       FAULTLINE_HISTORY: "memory",
+      ...variables,
     },
   });
   let terminal = "";
@@ -135,4 +136,14 @@ test("a failed step is named in the page and in the terminal, and the first labs
   await board.locator("#waiting").waitFor({ state: "hidden" });
   assert.doesNotMatch(await board.locator("#steps").innerText(), /Still compiling/);
   await (await run.tab("#/lab/hash-ring")).locator(".stage .fit svg").first().waitFor();
+});
+
+test("without npm the steps end with all labs, and a wrong variable of the companion ends only the companion", { timeout: BUILD_MS }, async (t) => {
+  const run = await cargoRun(t, ["--no-npm"], { FAULTLINE_ROOMS_MAX: "many" });
+  await run.pass("first-labs", "the first labs");
+  run.decide("companion", "go");
+  await run.shows(/FAILED to build the real chat and proxy: .*many/);
+  await run.pass("all-labs", "all labs");
+  assert.match(run.terminal(), /\[3\/3\] Ready/);
+  await heading(await run.tab("#/lab/saga"), /saga/i);
 });

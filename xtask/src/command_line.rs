@@ -79,11 +79,8 @@ pub enum Task {
         /// What it is given, as it was typed.
         arguments: Vec<OsString>,
     },
-    /// Builds the release site and serves it.
-    Serve {
-        /// Where the standard library comes from.
-        std_from: StdFrom,
-    },
+    /// Builds the release site and serves it. The launcher reads the options.
+    Serve,
     /// Serves a development build.
     Dev {
         /// Where the standard library comes from.
@@ -230,7 +227,7 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
         (["setup"], ["tests"]) => Ok(Task::Setup { with_tests: true, std_from }),
         (["build"], []) => Ok(Task::Build { std_from }),
         (["package"], []) => Ok(Task::Package { std_from }),
-        (["serve"], []) => Ok(Task::Serve { std_from }),
+        (["serve"], []) => Ok(Task::Serve),
         (["dev"], []) => Ok(Task::Dev { std_from }),
         (["size"], [] | ["labs"]) => Ok(Task::Size { std_from }),
         (["optimise"], []) => Ok(Task::Optimise),

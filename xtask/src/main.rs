@@ -54,7 +54,9 @@ fn work() -> Result<ExitCode> {
             let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
             package::package(&project, &tools)?;
         }
-        Task::Serve { std_from } => return start::serve::serve(&project, std_from),
+        Task::Serve => {
+            return start::serve::serve(&project, &Vec::from_iter(std::env::args_os().skip(2)));
+        }
         Task::Optimise => {
             site::release(
                 &project,

@@ -11,8 +11,8 @@ use anyhow::{Context, Result};
 use bundler::Build;
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use start::site::Inputs;
 pub use start::site::files;
+use start::site::{Inputs, compiling};
 
 use crate::parts::{part, timed};
 use crate::project::Project;
@@ -33,7 +33,7 @@ const COMPRESSIBLE: [&str; 8] = ["css", "html", "js", "json", "svg", "txt", "was
 
 fn package_alone(project: &Project, name: &str) -> Command {
     let mut cargo = project.cargo();
-    cargo.args(["build", "--package", name]);
+    cargo.args(["build", "--locked", "--package", name]);
     cargo
 }
 
@@ -83,7 +83,7 @@ pub fn release_with(
         let bundler = scope.spawn(|| built(project, cargo(BUNDLER), BUNDLER));
         // Linking the page keeps one core busy, and leaves the others to the labs.
         let labs = scope.spawn(|| lab_pages(project, cargo(LAB_PAGES)));
-        part("compile the page", || run::run(tools.web_command("cargo").args(build.arguments())))?;
+        part("compile the page", || run::run(&mut compiling(tools.web_command("cargo"), build)))?;
         let labs = timed("wait for the pages of the labs", || {
             labs.join().expect("a build does not panic")
         })?;
@@ -116,8 +116,8 @@ pub fn compile_ahead(project: &Project, tools: &Toolbox) -> Result<Option<Ahead>
         return Ok(None);
     }
     println!("The released page is compiled in the background.");
-    let mut cargo = tools.web_command("cargo");
-    cargo.args(build.arguments()).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+    let mut cargo = compiling(tools.web_command("cargo"), build);
+    cargo.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
     Ok(Some(Ahead(cargo.spawn().context("could not start cargo")?)))
 }
 

@@ -80,8 +80,9 @@ pub fn app(site: Site, talk: Talk, edge: Option<Desk>, limits: &Limits) -> Route
             site.answer(request).await
         })
         .with_state(talk)
-        .merge(edge_desk::routes(edge));
-    within(routes, metrics, limits)
+        .merge(edge_desk::routes(edge.clone()));
+    let waiting = edge.map(edge_desk::waiting_route).unwrap_or_default();
+    within(routes, waiting, metrics, limits)
 }
 
 /// The echo takes the first subprotocol that is offered: a browser gives up where none is chosen.
@@ -111,14 +112,16 @@ async fn healthz() -> ([(HeaderName, &'static str); 1], &'static str) {
     ([(header::CACHE_CONTROL, "no-store")], "ok\n")
 }
 
-/// Puts routes within the limits on a request, and gives each answer its headers and log line.
-fn within(routes: Router, metrics: Metrics, limits: &Limits) -> Router {
+/// Puts routes within the limits on a request, and gives each answer its headers and log line. The `waiting` routes have
+/// time limits of their own.
+fn within(routes: Router, waiting: Router, metrics: Metrics, limits: &Limits) -> Router {
     // The last layer is the outermost: refusals of the limits get headers and a log line as well.
     routes
         .layer(TimeoutLayer::with_status_code(
             StatusCode::SERVICE_UNAVAILABLE,
             limits.request_timeout,
         ))
+        .merge(waiting)
         .layer(RequestBodyLimitLayer::new(limits.body_bytes_max))
         .layer(middleware::map_response(with_headers))
         .layer(TraceLayer::new_for_http().make_span_with(span).on_request(()).on_response(
@@ -169,7 +172,7 @@ mod tests {
     async fn an_answer_that_does_not_begin_in_time_is_given_up() {
         let limits = Flags::parse_from(["test", "--request-timeout", "50ms"]).limits;
         let routes = Router::new().route("/", get(async || future::pending::<()>().await));
-        let response = within(routes, Metrics::default(), &limits)
+        let response = within(routes, Router::new(), Metrics::default(), &limits)
             .oneshot(Request::new(Body::empty()))
             .await
             .unwrap();

@@ -40,13 +40,14 @@ pub async fn run(
     let edge_metrics = metrics.edge().clone();
     let talk = Talk { sockets, chat: Arc::clone(&chat), metrics };
     let Config { limits, edge: flags, .. } = config;
+    let patience = proxying.patience;
     let edge = match flags.edge {
         Some(address) => Some(
             EdgeServer::proxying(address, &flags, &limits, proxying, passed, edge_metrics).await?,
         ),
         None => None,
     };
-    let desk = edge.as_ref().map(|edge| Desk::new(edge, &flags, origins, open.clone()));
+    let desk = edge.as_ref().map(|edge| Desk::new(edge, &flags, patience, origins, open.clone()));
     let app = app::app(site, talk, desk.transpose()?, &limits);
     if let Ok(address) = listener.local_addr() {
         tracing::info!(target: "companion", %address, site = %pages, "listening");

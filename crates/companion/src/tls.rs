@@ -1,7 +1,10 @@
 //! TLS as a client.
 
+use std::error::Error;
+use std::{io, iter};
+
 use tokio_rustls::rustls::crypto::ring;
-use tokio_rustls::rustls::{ClientConfig, RootCertStore};
+use tokio_rustls::rustls::{self, CertificateError, ClientConfig, RootCertStore};
 
 /// Trusts whom this machine trusts.
 #[expect(
@@ -17,4 +20,34 @@ pub fn client_config() -> ClientConfig {
         .expect("ring speaks the versions that are the default")
         .with_root_certificates(roots)
         .with_no_client_auth()
+}
+
+/// Why the handshake with an origin failed, if that is the cause of an error.
+pub fn refusal(error: &(dyn Error + 'static)) -> Option<&'static str> {
+    use CertificateError::{
+        Expired, ExpiredContext, NotValidForName, NotValidForNameContext, NotValidYet,
+        NotValidYetContext,
+    };
+    // `source` would skip the error that an `io::Error` holds.
+    let mut causes =
+        iter::successors(Some(error), |&error| match error.downcast_ref::<io::Error>() {
+            Some(error) => Some(error.get_ref()?),
+            None => error.source(),
+        });
+    Some(match causes.find_map(|cause| cause.downcast_ref::<rustls::Error>())? {
+        rustls::Error::InvalidCertificate(why) => match why {
+            Expired | ExpiredContext { .. } => "the origin’s certificate has expired",
+            NotValidYet | NotValidYetContext { .. } => "the origin’s certificate is not valid yet",
+            NotValidForName | NotValidForNameContext { .. } => {
+                "the origin’s certificate is for another host name"
+            }
+            _ => {
+                "the origin’s certificate is not trusted: name its issuer’s certificate in SSL_CERT_FILE"
+            }
+        },
+        rustls::Error::InvalidMessage(_) => {
+            "the origin does not speak TLS: try http:// in --origin"
+        }
+        _ => "the TLS handshake with the origin failed",
+    })
 }

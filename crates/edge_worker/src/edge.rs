@@ -65,7 +65,8 @@ impl Stored {
             Request { method: request.word(0), path: request.word(1), fields: &request.fields };
         let response = Response { status, fields: &fields };
         let terms = keep(&Rules::default(), &asked, &response, exchange);
-        let terms = terms.map_err(|refusal| refusal.word())?;
+        let terms =
+            terms.map_err(|refusal| http_cache::reasons::refusal_word(refusal, &response))?;
         Ok(Stored { status, fields, exchange, terms })
     }
 

@@ -447,3 +447,11 @@ fn the_code_depends_on_the_file_and_has_its_named_sources() {
     assert_eq!(named.matches("pub const").count(), 1, "{named}");
     assert!(named.contains("pub const STRIPE_DOCS: lab_kit::Source"), "{named}");
 }
+
+#[test]
+fn the_released_lesson_compiles_beside_the_saga() {
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../chapters/transactions/src/shop/lesson.md");
+    let lesson = include_bytes!("../../server/tests/released/bca53e20/lesson.md");
+    let code = expand(Path::new(file), lesson).unwrap();
+    assert!(code.contains("A yes vote is a promise.") && code.contains("POSTGRES"), "{code}");
+}

@@ -19,6 +19,7 @@ pub mod ring;
 pub mod space_time;
 pub mod tag;
 pub mod token;
+mod translatable;
 pub mod way;
 
 /// The style sheet of these pictures, for a page to adopt beside its own.

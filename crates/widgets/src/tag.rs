@@ -3,7 +3,8 @@
 //! A view of many small elements is written with [`tag!`](crate::tag!) rather than with `html!`:
 //! the macro of Yew unfolds to about a kilobyte of code for each element, because it makes every
 //! node where it stands; a call of [`Tag`] is a few dozen bytes, and draws the same. Components,
-//! and what needs a fragment, are still written with `html!`.
+//! and what needs a fragment, are still written with `html!`. Text is not: only that of a [`Tag`] stays
+//! current when the browser translates the page.
 
 use std::rc::Rc;
 
@@ -14,6 +15,7 @@ use yew::{
 };
 
 use crate::path::length;
+use crate::translatable;
 
 /// What an attribute, or a text, can be made of. `None` is an attribute that is left out.
 pub trait Value {
@@ -244,7 +246,8 @@ impl Tag {
 impl From<Tag> for Html {
     #[inline(never)]
     fn from(tag: Tag) -> Html {
-        (*tag.0).into()
+        // Static pages and tests read the text from the tree.
+        if cfg!(target_arch = "wasm32") { translatable::finish(*tag.0) } else { (*tag.0).into() }
     }
 }
 

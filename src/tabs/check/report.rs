@@ -17,7 +17,7 @@ use lab_kit::check::findings::{Answer, Counterexample, Findings, Verdict};
 use lab_kit::check::scope::ticks::{self, BrokenInRun};
 use lab_kit::check::words::{self, Words};
 use lab_kit::released_names::label;
-use labs::search;
+use lab_list::search;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;

@@ -72,7 +72,7 @@ impl Page for Tab {
     }
 
     fn title(&self, slug: &str) -> Option<&'static str> {
-        Some(labs::listed(slug)?.card.title)
+        Some(lab_list::listed(slug)?.card.title)
     }
 
     fn picture(&self, stop: usize) -> Html {

@@ -220,7 +220,7 @@ mod tests {
     use super::*;
 
     fn entry() -> &'static Entry {
-        labs::entries().next().expect("there is a lab")
+        lab_list::entries().next().expect("there is a lab")
     }
 
     #[test]

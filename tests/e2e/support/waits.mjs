@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 
-// What is waited for comes, however slow the machine. This limit only ends a test that has failed.
-export const PATIENCE_MS = 120_000;
+// What is waited for comes, however slow the machine. This limit only ends a test that has failed, and a variable can
+// shorten it while you work on one.
+export const PATIENCE_MS = Number(process.env.PATIENCE_MS ?? 120_000);
 
 // Asks until the answer is true.
 export async function until(holds) {

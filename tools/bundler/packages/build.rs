@@ -48,7 +48,8 @@ Do one of these, and run the same command again:
     if env::var_os(WITHOUT).is_some() {
         return ExitCode::SUCCESS;
     }
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
+    let root = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("cargo names the package"))
+        .join("../../..");
     let scratch = PathBuf::from(env::var_os("OUT_DIR").expect("cargo names a folder for output"));
     let lack = |name| packages::folder(&root, &scratch, name).err();
     let Some(why) = [packages::ENGINE, packages::EDITOR].into_iter().find_map(lack) else {

@@ -5,6 +5,10 @@ use std::path::{Path, PathBuf};
 /// The target of everything that runs in a browser.
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
+/// The variable that keeps the user's flags for this machine from a build for browsers. It overrides all others. The
+/// value is that of `.cargo/config.toml`, so that Trunk and wasm-pack share the build.
+pub const RUSTFLAGS: (&str, &str) = ("CARGO_ENCODED_RUSTFLAGS", "-Ctarget-cpu=generic");
+
 /// Names the address under which the site will be published, for previews on other sites.
 pub const SITE_URL: &str = "FAULTLINE_SITE_URL";
 

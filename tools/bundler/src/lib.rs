@@ -11,6 +11,7 @@ mod compile;
 mod edge_worker;
 #[cfg(feature = "pages")]
 mod editor;
+mod folders;
 #[cfg(feature = "pages")]
 mod forward;
 #[cfg(feature = "pages")]
@@ -28,6 +29,7 @@ mod site;
 #[cfg(feature = "pages")]
 mod tag;
 
-pub use compile::{Build, Programs, SITE_URL, SOURCE_URL, TARGET};
+pub use compile::{Build, Programs, RUSTFLAGS, SITE_URL, SOURCE_URL, TARGET};
+pub use folders::{INPUTS, Output, workspace_root};
 #[cfg(feature = "pages")]
 pub use site::{bundle, finish_trunk};

@@ -20,8 +20,7 @@ fn main() -> ExitCode {
 }
 
 fn work() -> Result<()> {
-    let root =
-        Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("this is a workspace")?;
+    let root = &bundler::workspace_root().context("run this in Faultline's folder")?;
     let words: Vec<String> = env::args().skip(1).collect();
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     let build = match words[..] {
@@ -43,11 +42,11 @@ fn work() -> Result<()> {
 fn after_trunk(root: &Path) -> Result<()> {
     let staging = env::var_os("TRUNK_STAGING_DIR")
         .context("Trunk calls this after a build, and sets TRUNK_STAGING_DIR")?;
-    let target =
-        env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), |dir| root.join(dir));
+    let target = bundler::Output::of_this_program(root).target;
     let status = Command::new("cargo")
         .current_dir(root)
         .args(["build", "--quiet", "--release", "--target", TARGET, "--package", "edge-worker"])
+        .envs([bundler::RUSTFLAGS])
         .status()
         .context("could not start cargo")?;
     ensure!(status.success(), "the edge worker could not be compiled");

@@ -8,7 +8,7 @@ use std::cell::Cell;
 use lab_kit::Entry;
 use lab_kit::guide::Stop;
 use lab_kit::view::lesson::{Code, Note, Page, Place, draw};
-use labs::terms::{Told, pieces};
+use lab_list::terms::{Told, pieces};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Html;
@@ -74,7 +74,7 @@ impl Page for Static {
     }
 
     fn title(&self, slug: &str) -> Option<&'static str> {
-        Some(labs::listed(slug)?.card.title)
+        Some(lab_list::listed(slug)?.card.title)
     }
 
     fn picture(&self, stop: usize) -> Html {
@@ -100,7 +100,7 @@ mod tests {
     #[test]
     fn each_message_of_a_sequence_diagram_has_its_words_in_both_widths() {
         let mut diagrams = 0;
-        for lab in labs::entries() {
+        for lab in lab_list::entries() {
             let html = render::text(lesson(lab).0.into());
             for diagram in html.split("class=\"picture space-time\"").skip(1) {
                 let (diagram, _) = diagram.split_once("</svg>").unwrap();

@@ -17,7 +17,7 @@ use std::process::ExitCode;
 
 use lab_kit::Entry;
 use lab_kit::view::stage;
-use labs::on_call;
+use lab_list::on_call;
 use serde_json::{Value, json};
 use shell::css::css;
 use widgets::tag;
@@ -34,7 +34,7 @@ const LESSON: &str = css!(include_str!("../../../style/lesson.css"));
 fn main() -> ExitCode {
     // A build without npm has no engine for scripts. That lab gets no page, and says in the app what is missing.
     let opens = |lab: &&Entry| lab.start(lab.recipe(&lab.presets[0])).is_ok();
-    match labs::entries()
+    match lab_list::entries()
         .filter(opens)
         .map(page)
         .chain(on_call::stills().into_iter().map(outage).map(Ok))
@@ -95,7 +95,7 @@ mod tests {
 
     #[test]
     fn every_lab_has_its_pictures_and_its_whole_lesson_without_a_browser() {
-        for lab in labs::entries() {
+        for lab in lab_list::entries() {
             let page = page(lab).unwrap();
             let body = page["body"].as_str().unwrap();
             assert!(body.matches("<svg").count() >= 2, "{}", lab.card.slug);

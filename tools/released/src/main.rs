@@ -3,7 +3,7 @@
 //!
 //! | list | holds | written by |
 //! | --- | --- | --- |
-//! | `released.txt` | what was public at commit a8caf2b8 | `API_RELEASE=CHECKOUT cargo xtask test api`, with a checkout of that commit |
+//! | `released.txt` | what was public at commit bca53e20 | `API_RELEASE=CHECKOUT cargo xtask test api`, with a checkout of that commit |
 //! | `added.txt` | what is public beyond that, so that it shows in a diff | `cargo xtask update api` |
 //!
 //! A module or crate under `#[doc(hidden)]` is *internal*, unless `released.txt` lists it. It serves our own crates,

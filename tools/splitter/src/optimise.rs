@@ -8,10 +8,11 @@ use std::thread;
 
 use anyhow::{Context, Result, bail};
 
-/// Where Node finds the optimiser among the project's packages.
-const OPTIMISE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/optimise.mjs");
+/// Where Node finds the optimiser among the project's packages, from the workspace root.
+const OPTIMISE: &str = "tools/splitter/src/optimise.mjs";
 
-/// Makes each of these files small, in place. Every core has its share of them.
+/// Makes each of these files small, in place. Every core has its share of them. The current folder must be the
+/// workspace root.
 ///
 /// # Errors
 /// When Node or one of its packages is missing, or a file is malformed.

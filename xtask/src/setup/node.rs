@@ -64,7 +64,7 @@ impl Packages {
 /// The steps that install npm and the packages. Without them the site is larger and runs no scripts, and the tests
 /// in browsers are skipped.
 pub fn missing(project: &Project, packages: Packages) -> Result<Vec<Missing<'_>>> {
-    if packages.are_here(project)? {
+    if packages.are_here(project)? || npm_packages::is_declined() {
         return Ok(Vec::new());
     }
     let install = move || {
@@ -75,7 +75,7 @@ pub fn missing(project: &Project, packages: Packages) -> Result<Vec<Missing<'_>>
         )?;
         let arguments: &[&str] = match packages {
             Packages::Shipped => &npm_packages::INSTALL,
-            Packages::All => &["ci"],
+            Packages::All => &["ci", "--prefer-offline"],
         };
         run::run(Command::new(npm).args(arguments).env("PATH", path).current_dir(&project.root))
     };

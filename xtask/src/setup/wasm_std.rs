@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, bail};
-use start::wasm_std::{LINKED, crate_name, from_rustup, has_std, rlibs};
+use start::wasm_std::{DEBIAN_PACKAGES, LINKED, crate_name, from_rustup, has_std, rlibs};
 pub use start::wasm_std::{StdFrom, TARGET, Toolchain, present, select};
 
 use super::{Missing, apt};
@@ -15,10 +15,6 @@ use crate::run;
 
 /// Where Debian installs its compiler.
 const DEBIAN_PREFIX: &str = "/usr";
-
-/// rustc with sources, `rust-lld` and clippy, of a version that reads our edition.
-const DEBIAN_PACKAGES: [&str; 6] =
-    ["rustc-web", "cargo-web", "rust-web-src", "rust-web-llvm", "rust-web-clippy", "lld-22"];
 
 /// The version of that compiler under which the lints are known to pass.
 pub const DEBIAN_VERSION: &str = "1.96";
@@ -100,11 +96,10 @@ fn build_std(project: &Project) -> Result<PathBuf> {
         .args(["--target", TARGET])
         .env("CARGO_TARGET_DIR", folder.join("target"))
         // Building the library is an unstable option of a stable compiler, used just here.
-        .env("RUSTC_BOOTSTRAP", "1")
-        // Without bitcode, link-time optimisation cannot look into the library.
-        .env("RUSTFLAGS", "-Cembed-bitcode=yes");
+        .env("RUSTC_BOOTSTRAP", "1");
     select(&mut cargo, Some(LINKED));
-    run::run(&mut cargo)?;
+    // Without bitcode, link-time optimisation cannot look into the library.
+    run::run(cargo.env("RUSTFLAGS", "-Cembed-bitcode=yes"))?;
     Ok(folder.join("target").join(TARGET).join("release").join("deps"))
 }
 

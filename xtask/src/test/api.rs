@@ -9,14 +9,14 @@ use anyhow::{Result, ensure};
 use cargo_metadata::MetadataCommand;
 
 use super::count::Counts;
-use super::{Context, Outcome, is_ci, lints, native, once, one_case};
+use super::{Context, Outcome, is_ci, lints, native, once, one_case, outside};
 use crate::run;
 
 /// The variable that names a checkout of the release, and has the list of released items written from it.
 const RELEASE: &str = "API_RELEASE";
 
 /// The commit that is released.
-const COMMIT: &str = "a8caf2b8";
+const COMMIT: &str = "bca53e20";
 
 /// rustdoc has no warning about any crate.
 pub fn documentation(context: &Context<'_>) -> Result<Outcome> {
@@ -29,6 +29,7 @@ pub fn documentation(context: &Context<'_>) -> Result<Outcome> {
 
 /// Nothing that is released has changed, and what is public beyond it is listed.
 pub fn api(context: &Context<'_>) -> Result<Outcome> {
+    outside::compile(context)?;
     compare(context, "check")
 }
 

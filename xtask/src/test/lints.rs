@@ -159,7 +159,7 @@ mod tests {
         let folders = [
             "src/",
             "crates/chapters/",
-            "crates/labs/src/",
+            "crates/lab_list/src/",
             "crates/design/on_call/",
             "crates/design/whiteboard_",
         ];

@@ -13,6 +13,7 @@ mod install;
 mod lab;
 mod lints;
 mod native;
+mod outside;
 pub mod programs;
 mod pure_wasm;
 mod stages;

@@ -39,11 +39,12 @@ const NO_MODELS: [&str; 14] = [
 ];
 
 /// The build of the views has these, the chapters, and the packages that the other lacks.
-const WITH_VIEWS: [&str; 2] = ["lab_kit", "labs"];
+const WITH_VIEWS: [&str; 3] = ["lab_kit", "lab_list", "labs"];
 
 /// Their folders.
-const FOLDERS_WITH_VIEWS: [&str; 5] = [
+const FOLDERS_WITH_VIEWS: [&str; 6] = [
     "crates/lab_kit/",
+    "crates/lab_list/",
     "crates/labs/",
     "crates/chapters/",
     "crates/design/on_call/",
@@ -111,7 +112,14 @@ const PARTS: [(&str, &str); 14] = [
 pub fn models(context: &Context<'_>, subcommand: &str) -> Command {
     let mut cargo = context.tools.command("cargo");
     cargo.args([subcommand, "--workspace"]);
-    testing::optimise_models(context.project, &mut cargo);
+    testing::optimise_models(&mut cargo);
+    // The script only saves time. It cannot run on Windows, or if a ZIP has lost its mode.
+    let script = context.project.root.join("xtask/models-rustc");
+    if env::var_os("RUSTC_WRAPPER").is_none() && which::which(&script).is_ok() {
+        cargo
+            .env("RUSTC_WRAPPER", script)
+            .env("FAULTLINE_PINNED_RUST", crate::project::PINNED_RUST);
+    }
     cargo.args((!follows_cargo_test()).then_some(testing::NETWORK));
     let tested = testing::WHOLE.iter().filter(|_| follows_cargo_test());
     cargo.args(NO_MODELS.iter().chain(tested).flat_map(|package| ["--exclude", package]));
@@ -149,7 +157,7 @@ pub fn all_programs(context: &Context<'_>) -> Result<Installed> {
     let mut cargo = models(context, "test");
     cargo.args(["--no-run", "--test", "command", "--test", "program"]);
     crate::run::run(cargo.args((!follows_cargo_test()).then_some("--test=serve")))?;
-    Ok(Installed::in_folder(&context.project.target.join("debug")))
+    Ok(Installed::in_folder(&context.project.programs()))
 }
 
 fn of_models(context: &Context<'_>) -> Result<Vec<Program>> {

@@ -89,7 +89,7 @@ pub const STAGES: &[Stage] = &[
     Stage {
         name: "api",
         groups: &[Check, Gate, All],
-        about: "released public items keep their signatures, and new ones are listed",
+        about: "released public items keep their signatures, new ones are listed, and outside programs compile",
         needs: &[],
         run: api::api,
     },

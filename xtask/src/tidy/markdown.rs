@@ -152,7 +152,9 @@ impl Names<'_> {
 }
 
 fn markdown(sources: &[Source]) -> impl Iterator<Item = &Source> {
-    sources.iter().filter(|source| source.path.ends_with(".md"))
+    // A released sample stays as it was, and its links are those of the folder that it came from.
+    let is_sample = |path: &str| path.contains("/tests/released/") && !path.ends_with("README.md");
+    sources.iter().filter(move |source| source.path.ends_with(".md") && !is_sample(&source.path))
 }
 
 fn tags(text: &str) -> impl Iterator<Item = (usize, Tag<'_>)> {

@@ -9,7 +9,7 @@ const SHELL: &str = "src/";
 const BY_OTHER_MEANS: [&str; 5] =
     ["LABS[0", "LABS[LABS", "LABS.first(", "LABS.last(", "document == Some(\""];
 
-/// Looks for a lab's folder or slug in the shell, and for other means to pick one.
+/// Looks for a lab's slug in the shell, and for other means to pick one. The list has no path to a lab's code.
 pub fn shell_names_no_lab(sources: &[Source]) -> Vec<Breach> {
     let folders = folders(sources);
     let mut breaches = Vec::new();
@@ -25,11 +25,7 @@ pub fn shell_names_no_lab(sources: &[Source]) -> Vec<Breach> {
         }
         for folder in &folders {
             let slug = folder.replace('_', "-");
-            let mut lines = match is_module_of_list(sources, folder) {
-                true => Vec::new(),
-                false => named_behind(&code, "labs", folder),
-            };
-            lines.extend(quoted(&code, folder));
+            let mut lines = quoted(&code, folder);
             lines.extend(quoted(&code, &slug));
             lines.sort_unstable();
             // One word is folder and slug at once.
@@ -51,12 +47,6 @@ pub fn folders(sources: &[Source]) -> Vec<&str> {
     registry::folders(sources).filter_map(|path| path.rsplit('/').next()).collect()
 }
 
-/// Whether `labs::NAME` is a module of the list's own, such as `labs::search`, and so no lab.
-fn is_module_of_list(sources: &[Source], name: &str) -> bool {
-    let path = format!("crates/labs/src/{name}.rs");
-    sources.iter().any(|source| source.path == path)
-}
-
 /// Whether a file is code that ships: a test may name the lab that it tries.
 pub fn is_code_below(folder: &str, path: &str) -> bool {
     let is_test = path.ends_with("tests.rs") || path.contains("/tests/");
@@ -66,22 +56,6 @@ pub fn is_code_below(folder: &str, path: &str) -> bool {
 /// The code that ships, its lines where they were.
 pub fn code(text: &str) -> String {
     judged(text).map(|(_, line)| format!("{line}\n")).collect()
-}
-
-/// The lines at which `name` stands behind `module::`, by itself or within the braces there.
-fn named_behind(code: &str, module: &str, name: &str) -> Vec<usize> {
-    let path = format!("{module}::");
-    let mut lines = Vec::new();
-    for (at, _) in code.match_indices(&path).filter(|(at, _)| !ends_in_word(&code[..*at])) {
-        let start = at + path.len();
-        for (found, _) in behind(&code[start..]).match_indices(name) {
-            let end = start + found + name.len();
-            if !ends_in_word(&code[..start + found]) && !begins_with_word(&code[end..]) {
-                lines.push(line_of(code, start + found));
-            }
-        }
-    }
-    lines
 }
 
 /// What a path goes on with: one name, or all that stands in the braces.
@@ -122,14 +96,6 @@ pub fn is_of_word(c: char) -> bool {
     c.is_alphanumeric() || c == '_'
 }
 
-fn ends_in_word(text: &str) -> bool {
-    text.chars().next_back().is_some_and(is_of_word)
-}
-
-fn begins_with_word(text: &str) -> bool {
-    text.chars().next().is_some_and(is_of_word)
-}
-
 #[cfg(test)]
 mod tests {
     use super::super::source;
@@ -137,22 +103,18 @@ mod tests {
 
     fn with_labs(path: &str, text: &str) -> Vec<Source> {
         let lab = |folder: &str| source(&format!("crates/chapters/a/src/{folder}/card.rs"), "");
-        let list = source("crates/labs/src/search.rs", "");
-        vec![lab("hash_ring"), lab("cdn"), lab("search"), list, source(path, text)]
+        vec![lab("hash_ring"), lab("cdn"), lab("search"), source(path, text)]
     }
 
     #[test]
-    fn a_lab_named_in_the_shell_is_found_by_path_and_by_slug() {
+    fn a_lab_named_in_the_shell_is_found_by_place_and_by_slug() {
         for text in [
-            "use labs::hash_ring::HashRing;",
-            "use labs::{LABS, cdn};",
             "let own = &LABS[LABS.len() - 2..];",
             "let is_own = lab.document == Some(\"script\");",
-            "use labs::{\n    hash_ring::{HashRing, Kind},\n};",
-            "let entry = labs::find(\"hash-ring\");",
-            "let entry = labs::find(\"cdn\");",
-            "let entry = labs::find(\"search\");",
-            "let entry = labs::find(\"hash_ring\");",
+            "let entry = lab_list::find(\"hash-ring\");",
+            "let entry = lab_list::find(\"cdn\");",
+            "let entry = lab_list::find(\"search\");",
+            "let entry = lab_list::find(\"hash_ring\");",
             "let address = \"#/lab/cdn?seed=1\";",
         ] {
             let found = shell_names_no_lab(&with_labs("src/gallery.rs", &format!("\n{text}\n")));
@@ -164,17 +126,17 @@ mod tests {
     #[test]
     fn the_list_words_that_only_sound_alike_and_tests_are_allowed() {
         for text in [
-            "use labs::{Entry, LABS};",
-            "use labs::search::Job;",
+            "use lab_list::{Entry, LABS};",
+            "use lab_list::search::Job;",
             "tag!(input, class: \"cdn\", \"type\": \"search\")",
-            "let cdn = labs::find(slug);",
-            "let hash_ring_like = labs::cdns();",
+            "let cdn = lab_list::find(slug);",
+            "let hash_ring_like = lab_list::cdns();",
             "// The slug is \"hash-ring\".",
-            "#[cfg(test)]\nmod tests {\n    use labs::hash_ring;\n}",
+            "#[cfg(test)]\nmod tests {\n    const LAB: &str = \"cdn\";\n}",
         ] {
             assert_eq!(shell_names_no_lab(&with_labs("src/gallery.rs", text)), [], "{text}");
         }
-        let text = "use labs::hash_ring::HashRing;";
+        let text = "let entry = lab_list::find(\"cdn\");";
         for path in
             ["src/worker/search/tests.rs", "tests/browser/page.rs", "crates/server/src/main.rs"]
         {

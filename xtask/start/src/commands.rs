@@ -18,7 +18,7 @@ pub const COMPILED_MS: &str = "FAULTLINE_COMPILED_MS";
 /// Cargo that runs one of the commands.
 pub fn by_cargo(project: &Project) -> Command {
     let mut cargo = project.cargo();
-    cargo.args(["run", "--quiet", "--package", COMMANDS, "--"]);
+    cargo.args(["run", "--locked", "--quiet", "--package", COMMANDS, "--"]);
     cargo
 }
 

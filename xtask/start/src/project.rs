@@ -2,10 +2,11 @@
 
 use std::env;
 use std::ffi::OsStr;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::{Context, Result};
+use bundler::Output;
 
 /// The version of Rust that the lints are written for. Each later one has new warnings.
 pub const PINNED_RUST: &str = env!("CARGO_PKG_RUST_VERSION");
@@ -20,6 +21,8 @@ pub struct Project {
     pub root: PathBuf,
     /// Cargo's target folder.
     pub target: PathBuf,
+    /// This machine's platform, if the user has named it to cargo.
+    pub platform: Option<String>,
     /// The cache of tools, kept outside the target folder so that `cargo clean` spares it.
     pub cache: PathBuf,
 }
@@ -27,18 +30,13 @@ pub struct Project {
 impl Project {
     /// Finds the folders. `FAULTLINE_CACHE` overrides the place of the cache.
     pub fn locate() -> Result<Self> {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR"))
-            .ancestors()
-            .nth(2)
-            .context("this crate stands in a folder of the workspace")?
-            .to_path_buf();
-        let target = env::var_os("CARGO_TARGET_DIR")
-            .map_or_else(|| root.join("target"), |dir| root.join(dir));
+        let root = bundler::workspace_root().context("run this in Faultline's folder")?;
+        let Output { target, platform } = Output::of_this_program(&root);
         let cache = match env::var_os("FAULTLINE_CACHE") {
             Some(dir) => root.join(dir),
             None => platform_cache()?.join("faultline"),
         };
-        Ok(Self { root, target, cache })
+        Ok(Self { root, target, platform, cache })
     }
 
     /// Cargo in this workspace, building into its target folder.
@@ -50,12 +48,18 @@ impl Project {
     pub fn command(&self, program: impl AsRef<OsStr>) -> Command {
         let mut command = without_package(Command::new(program));
         command.current_dir(&self.root).env("CARGO_TARGET_DIR", &self.target);
+        command.envs(self.platform.iter().map(|platform| ("CARGO_BUILD_TARGET", platform)));
         command
     }
 
-    /// Where cargo puts the development build of a program.
+    /// Where cargo puts the development builds of programs.
+    pub fn programs(&self) -> PathBuf {
+        self.target.join(self.platform.as_deref().unwrap_or_default()).join("debug")
+    }
+
+    /// One of them.
     pub fn program(&self, name: &str) -> PathBuf {
-        self.target.join("debug").join(name).with_extension(env::consts::EXE_EXTENSION)
+        self.programs().join(name).with_extension(env::consts::EXE_EXTENSION)
     }
 
     /// Where the set-up installs Node, on a machine without npm.

@@ -13,30 +13,8 @@ use bundler::Build;
 use crate::project::Project;
 use crate::run;
 
-/// Everything that the site is made of.
-const INPUTS: &[&str] = &[
-    "Cargo.toml",
-    "Cargo.lock",
-    "build.rs",
-    "index.html",
-    "package-lock.json",
-    "THIRD-PARTY.txt",
-    "docs",
-    "examples",
-    "prototypes",
-    "src",
-    "style",
-    "static",
-    "crates/chapters",
-    "crates/design",
-    "crates/edge_worker",
-    "crates/kernel",
-    "crates/lab_kit",
-    "crates/labs",
-    "crates/lesson_macro",
-    "crates/libs",
-    "crates/text",
-    "crates/widgets",
+/// What makes the site of [`bundler::INPUTS`].
+const TOOLS: [&str; 5] = [
     "tools/bundler",
     "tools/lab_pages",
     "tools/splitter",
@@ -59,7 +37,7 @@ impl<'a> Inputs<'a> {
         let mut hasher = DefaultHasher::new();
         run::read(rustc.arg("-V"))?.hash(&mut hasher);
         [bundler::SITE_URL, bundler::SOURCE_URL].map(env::var_os).hash(&mut hasher);
-        for input in INPUTS {
+        for input in bundler::INPUTS.iter().chain(&TOOLS) {
             for file in files(&project.root.join(input))? {
                 (file.strip_prefix(&project.root)?, fs::read(&file)?).hash(&mut hasher);
             }
@@ -129,6 +107,7 @@ impl<'a> Inputs<'a> {
         let mut cargo = apart.cargo();
         cargo.args([
             "build",
+            "--locked",
             "--package",
             "bundler",
             "--no-default-features",
@@ -138,12 +117,18 @@ impl<'a> Inputs<'a> {
         cargo.env("CARGO_INCREMENTAL", "0");
         thread::scope(|scope| {
             let bundler = scope.spawn(|| run::read(&mut cargo));
-            run::run(tool("cargo".as_ref()).args(build.arguments()))?;
+            run::run(&mut compiling(tool("cargo".as_ref()), build))?;
             bundler.join().expect("a build does not panic")
         })?;
         self.bundle(tool(apart.program("bundler").as_ref()), build, None, &site)?;
         Ok(site)
     }
+}
+
+/// Cargo that compiles the page.
+pub fn compiling(mut cargo: Command, build: Build) -> Command {
+    cargo.args(build.arguments()).envs([bundler::RUSTFLAGS]);
+    cargo
 }
 
 /// A build, as the bundler calls it.
@@ -189,7 +174,8 @@ mod tests {
     fn a_site_is_current_until_an_input_changes() {
         let folder = tempfile::tempdir().unwrap();
         let root = folder.path().to_owned();
-        let project = Project { target: root.join("target"), cache: root.clone(), root };
+        let project =
+            Project { target: root.join("target"), platform: None, cache: root.clone(), root };
         let inputs = || Inputs::read(&project, Command::new("rustc")).unwrap();
         let site = project.site();
         fs::create_dir_all(project.root.join("src/shell")).unwrap();
@@ -206,7 +192,8 @@ mod tests {
     fn two_builds_at_once_make_the_site_once() {
         let folder = tempfile::tempdir().unwrap();
         let root = folder.path().to_owned();
-        let project = Project { target: root.join("target"), cache: root.clone(), root };
+        let project =
+            Project { target: root.join("target"), platform: None, cache: root.clone(), root };
         let inputs = Inputs::read(&project, Command::new("rustc")).unwrap();
         let build = || {
             let mut bundler = Command::new("sh");

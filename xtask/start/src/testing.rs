@@ -7,7 +7,7 @@ use std::process::{Command, ExitCode, Stdio};
 
 use anyhow::{Context, Result};
 
-use crate::project::{PINNED_RUST, Project};
+use crate::project::Project;
 use crate::run;
 
 /// The packages of which a plain `cargo test` runs every test that needs no other server.
@@ -28,28 +28,30 @@ pub const WHOLE: [&str; 11] = [
     "companion",
 ];
 
-/// Without their default features, these chapters have only their first labs.
+/// `prototypes` turns on their feature `first-labs`. So without their default features, they have only those labs.
 const IN_PART: [&str; 2] = ["labs_sharding", "labs_transactions"];
 
 /// Has a cargo command compile the prototypes with sockets too.
 pub const NETWORK: &str = "--features=prototypes/network";
 
 /// Has a cargo command compile the models with optimisation.
-pub fn optimise_models(project: &Project, cargo: &mut Command) {
+pub fn optimise_models(cargo: &mut Command) {
     cargo.args(["--config", "xtask/optimised.toml"]);
     // Optimised code gains little from the caches for later edits, and filling them takes a quarter more time.
     cargo.env("CARGO_INCREMENTAL", "0");
-    if cfg!(unix) && env::var_os("RUSTC_WRAPPER").is_none() {
-        cargo.env("RUSTC_WRAPPER", project.root.join("xtask/models-rustc"));
-        cargo.env("FAULTLINE_PINNED_RUST", PINNED_RUST);
-    }
 }
 
 /// Runs the tests of the prototypes. Each test program gets the `words`.
 pub(crate) fn prototypes(project: &Project, words: &[OsString]) -> Result<ExitCode> {
+    if cfg!(feature = "in-workspace") {
+        eprintln!(
+            "Skipped, because the package `page` is tested too. `--workspace` runs the prototypes' tests itself."
+        );
+        return Ok(ExitCode::SUCCESS);
+    }
     let mut cargo = project.cargo();
-    cargo.args(["test", "--tests", "--no-default-features", NETWORK, "--no-fail-fast"]);
-    optimise_models(project, &mut cargo);
+    cargo.args(["test", "--locked", "--tests", "--no-default-features", NETWORK, "--no-fail-fast"]);
+    optimise_models(&mut cargo);
     cargo.args(WHOLE.iter().chain(&IN_PART).flat_map(|package| ["--package", package]));
     cargo.arg("--").args(words);
     if stdout().is_terminal()

@@ -15,6 +15,10 @@ use crate::run;
 /// The name under which Debian's compiler is linked into rustup.
 pub const LINKED: &str = "faultline-web";
 
+/// rustc with sources, `rust-lld` and clippy, of a version that reads our edition.
+pub const DEBIAN_PACKAGES: [&str; 6] =
+    ["rustc-web", "cargo-web", "rust-web-src", "rust-web-llvm", "rust-web-clippy", "lld-22"];
+
 /// A machine that cannot reach rustup's server must not wait long to learn it.
 const RUSTUP_LIMIT: Duration = Duration::from_secs(180);
 
@@ -55,8 +59,10 @@ pub fn present(std_from: StdFrom) -> Option<Toolchain> {
     candidates.iter().copied().find(|toolchain| has_std(*toolchain))
 }
 
-/// Sets the toolchain for a command that compiles for wasm32.
+/// Sets the toolchain for a command that compiles for wasm32. The user's flags are for this machine, and would
+/// override those of `.cargo/config.toml`.
 pub fn select(command: &mut Command, toolchain: Toolchain) {
+    command.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
     if let Some(name) = toolchain {
         command.env("RUSTUP_TOOLCHAIN", name);
         // `cargo run` points this at the library folder of the toolchain it runs in.

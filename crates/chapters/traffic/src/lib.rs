@@ -4,34 +4,33 @@
 //! and no view, so the tab *For real* can run them on real logs, workers and tabs.
 
 // Some shared code serves only the other labs.
-#![cfg_attr(not(feature = "all-labs"), allow(dead_code))]
+#![cfg_attr(all(feature = "first-labs", not(feature = "all-labs")), allow(dead_code))]
 
-#[cfg(feature = "all-labs")]
+#[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 mod cache_strategies;
-#[cfg(feature = "all-labs")]
+#[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 mod caching;
 pub mod cdn;
 mod che;
-#[cfg(feature = "all-labs")]
+#[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 mod delivery;
-#[cfg(feature = "all-labs")]
+#[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 mod latencies;
-#[cfg(feature = "all-labs")]
+#[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 pub mod load_balancing;
 #[cfg(feature = "view")]
 mod log_file;
-#[cfg(feature = "all-labs")]
+#[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 mod message_queue;
-#[cfg(feature = "all-labs")]
+#[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 mod rate_limiter;
-#[cfg(feature = "all-labs")]
+#[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 mod retry_storm;
 
-#[cfg(feature = "all-labs")]
+#[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 use traffic_policies::{arrivals, limits, retries, station};
 
 // Only this released path ties the two chapters together.
-#[cfg(feature = "all-labs")]
 #[doc(hidden)]
 pub use labs_whole_system as whole_system;
 
@@ -39,21 +38,21 @@ lab_kit::chapter! {
     title: "Traffic and caching",
     afterwards: "how requests are spread over servers and caches, and what a failed server costs",
     labs: [
-        #[cfg(feature = "all-labs")]
+        #[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
         load_balancing::LoadBalancing => "balancer round robin least connections reverse proxy nginx health check sticky sessions power of two choices tail latency throughput error rate",
-        #[cfg(feature = "all-labs")]
+        #[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
         retry_storm::RetryStorm => "retry retries storm budget circuit breaker exponential backoff jitter \
                                     deadline timeout load shedding metastable failure cascading \
                                     overload goodput tail latency p99 bulkhead throughput error rate",
-        #[cfg(feature = "all-labs")]
+        #[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
         cache_strategies::CacheStrategies => "cache-aside read-through write-through write-back write-behind \
             write-around refresh-ahead invalidation lease single flight stampede ttl eviction lru fifo lfu redis \
             memcached distributed thundering herd request coalescing",
         cdn::Cdn => "real reverse proxy cache caching edge ttl lru eviction hit ratio stale purge stampede thundering herd http miss origin request coalescing",
-        #[cfg(feature = "all-labs")]
+        #[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
         rate_limiter::RateLimiter => "rate limiter limit throttling token bucket leaky bucket fixed window sliding \
                                       log sliding counter burst nginx limit_req 429 quota redis erlang b api gateway",
-        #[cfg(feature = "all-labs")]
+        #[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
         message_queue::MessageQueue => "broker sqs kafka rabbitmq producer consumer worker visibility \
             timeout dead-letter queue dlq dead letter poison message queue partition key \
             order fifo idempotent at least once backpressure lag depth throughput",

@@ -62,6 +62,10 @@ pub struct Serve {
     #[arg(long, env = "FAULTLINE_LOG_FORMAT", value_name = "FORMAT", default_value = "text")]
     log_format: LogFormat,
 
+    /// Only check the options. `cargo run` does so before it hands over its port.
+    #[arg(long, hide = true)]
+    dry_run: bool,
+
     // Before the others, which take away the values that it reads.
     #[command(flatten)]
     proxying: ProxyingFlags,
@@ -96,6 +100,9 @@ impl Serve {
     /// Serves until a signal asks for the end.
     #[tokio::main]
     pub async fn run(self, packed: Option<PackedSite>) -> anyhow::Result<ExitCode> {
+        if self.dry_run {
+            return Ok(ExitCode::SUCCESS);
+        }
         start_log(self.log, self.log_format);
         let stop = signals::stop().context("cannot listen for signals")?;
         let pages = pages(self.site, packed);

@@ -9,6 +9,7 @@ use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, Response, StatusCod
 use bytes::Bytes;
 use http_body_util::BodyExt;
 use http_cache::policy::{self, Exchange, Fault, Forwarded, Refusal, Terms, validation};
+use http_cache::reasons::refusal_word;
 use hyper::body::Body as _;
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep};
@@ -166,7 +167,13 @@ impl Edge {
             }
             (Ok(response), _) => return self.receive(flight, response, wanted, asked_ms),
             (
-                Err(Failure::Unreachable | Failure::Disconnected | Failure::Late | Failure::Busy),
+                Err(
+                    Failure::Unreachable
+                    | Failure::Tls(_)
+                    | Failure::Disconnected
+                    | Failure::Late
+                    | Failure::Busy,
+                ),
                 Some(old),
             ) if self.outlives(&old, Fault::Disconnected) => {
                 flight.land(Landed::Stored(old, How::Disconnected));
@@ -244,6 +251,12 @@ impl Edge {
             && keep(Exchange { calendar_ms, ..exchange }).is_ok_and(is_fresh)
         {
             flight.detail.get_or_init(|| "origin-clock-behind");
+        }
+        if let Err(refusal) = kept
+            && let word = refusal_word(refusal, &answer)
+            && word != refusal.word()
+        {
+            flight.detail.get_or_init(|| word);
         }
         kept
     }

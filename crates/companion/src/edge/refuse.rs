@@ -28,9 +28,10 @@ impl Edge {
     /// Tells a client that there is nothing to get from the origin.
     pub(super) fn fail(&self, failure: Failure, why: Forwarded) -> Answered {
         let status = match failure {
-            Failure::Unreachable | Failure::Disconnected | Failure::NotSwitched(_) => {
-                StatusCode::BAD_GATEWAY
-            }
+            Failure::Unreachable
+            | Failure::Tls(_)
+            | Failure::Disconnected
+            | Failure::NotSwitched(_) => StatusCode::BAD_GATEWAY,
             Failure::Late => StatusCode::GATEWAY_TIMEOUT,
             Failure::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
             Failure::Malformed => StatusCode::BAD_REQUEST,

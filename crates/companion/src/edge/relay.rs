@@ -218,7 +218,10 @@ impl Relay {
         }
         let told = Told {
             forwarded: Some(Forwarded::UriMiss),
-            detail: Some(refusal.word()),
+            detail: Some(http_cache::reasons::refusal_word(
+                refusal,
+                &policy::Response { status, fields },
+            )),
             ..Told::default()
         };
         write!(out, "cache-status: {}{told}\r\n\r\n", edge.0.name).ok()?;

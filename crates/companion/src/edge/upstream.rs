@@ -219,7 +219,7 @@ impl Upstream {
         };
         connected.await.map_err(|error: BoxError| {
             tracing::debug!(%error, origin = %self.address, "the origin cannot be reached");
-            Failure::Unreachable
+            tls::refusal(&*error).map_or(Failure::Unreachable, Failure::Tls)
         })
     }
 

@@ -6,11 +6,12 @@ use std::time::Instant;
 use axum::Json;
 use axum::extract::{Request, State};
 use axum::http::uri::PathAndQuery;
-use axum::http::{HeaderName, HeaderValue, Method, StatusCode, Uri, header};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri, header};
 use axum::response::IntoResponse;
 use http_body_util::BodyExt;
 use http_cache::protocol::Fetched;
 use sha2::{Digest, Sha256};
+use tokio::time::timeout;
 
 use super::{Desk, Inner, NO_STORE, Refusal};
 
@@ -21,6 +22,9 @@ const BYTES_MAX: u64 = 64 * 1024 * 1024;
 /// Of a body that is text, so much is told.
 const TEXT_BYTES_MAX: usize = 8 * 1024;
 
+/// For a client that sends none. Many sites refuse a request without `User-Agent` or `Accept`.
+const USER_AGENT: &str = concat!("faultline/", env!("CARGO_PKG_VERSION"));
+
 const RIGHT: &str = "name the path to fetch, as in /edge/fetch?path=/pages/news, and write ? and & \
                      in it as %3F and %26. Add header fields as in &field=accept-language: fr";
 
@@ -30,7 +34,7 @@ pub async fn read(
     request: Request,
 ) -> Result<impl IntoResponse, Refusal> {
     desk.access.may_read(request.headers())?;
-    fetch(&desk, Method::GET, request.uri()).await
+    fetch(&desk, Method::GET, request.uri(), request.headers()).await
 }
 
 /// Asks with POST and no body, which changes something.
@@ -39,13 +43,14 @@ pub async fn change(
     request: Request,
 ) -> Result<impl IntoResponse, Refusal> {
     desk.access.may_change(&request)?;
-    fetch(&desk, Method::POST, request.uri()).await
+    fetch(&desk, Method::POST, request.uri(), request.headers()).await
 }
 
 async fn fetch(
     desk: &Inner,
     method: Method,
     wish: &Uri,
+    client: &HeaderMap,
 ) -> Result<impl IntoResponse + use<>, Refusal> {
     let asked = asked(wish.query().unwrap_or_default());
     let mut request = asked.ok_or_else(|| Refusal(StatusCode::BAD_REQUEST, RIGHT.to_owned()))?;
@@ -57,23 +62,31 @@ async fn fetch(
     if let Ok(host) = HeaderValue::from_str(&desk.address.to_string()) {
         request.headers_mut().entry(header::HOST).or_insert(host);
     }
+    request.headers_mut().entry(header::USER_AGENT).or_insert_with(|| {
+        client.get(header::USER_AGENT).cloned().unwrap_or(HeaderValue::from_static(USER_AGENT))
+    });
+    request.headers_mut().entry(header::ACCEPT).or_insert(HeaderValue::from_static("*/*"));
     let start = Instant::now();
     let elapsed_us = || u64::try_from(start.elapsed().as_micros()).unwrap_or(u64::MAX);
     let (head, mut body) = desk.edge.ask(request).await.into_parts();
     let first_byte_us = elapsed_us();
     let (mut digest, mut bytes, mut text) = (Sha256::new(), 0, Vec::new());
-    let is_whole = loop {
-        match body.frame().await {
-            None => break true,
-            Some(Ok(frame)) if bytes < BYTES_MAX => {
-                let part = frame.into_data().unwrap_or_default();
-                digest.update(&part);
-                bytes += part.len() as u64;
-                text.extend_from_slice(&part[..part.len().min(TEXT_BYTES_MAX - text.len())]);
+    let read = async {
+        loop {
+            match body.frame().await {
+                None => break true,
+                Some(Ok(frame)) if bytes < BYTES_MAX => {
+                    let part = frame.into_data().unwrap_or_default();
+                    digest.update(&part);
+                    bytes += part.len() as u64;
+                    text.extend_from_slice(&part[..part.len().min(TEXT_BYTES_MAX - text.len())]);
+                }
+                Some(_) => break false,
             }
-            Some(_) => break false,
         }
     };
+    // A stream may never end.
+    let is_whole = timeout(desk.patience, read).await.unwrap_or(false);
     let whole_us = elapsed_us();
     let fields = head.headers.iter().map(|(name, value)| {
         (name.to_string(), String::from_utf8_lossy(value.as_bytes()).into_owned())

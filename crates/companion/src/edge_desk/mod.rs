@@ -8,6 +8,7 @@ mod purge;
 
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::extract::{Request, State};
 use axum::http::{HeaderName, HeaderValue, StatusCode, header};
@@ -40,6 +41,8 @@ struct Inner {
     address: SocketAddr,
     origin: Option<String>,
     rules: Rules,
+    /// How long the edge waits for its origin.
+    patience: Duration,
     access: Access,
     open: Open,
     listening: Arc<Semaphore>,
@@ -55,6 +58,7 @@ impl Desk {
     pub fn new(
         server: &EdgeServer,
         flags: &EdgeFlags,
+        patience: Duration,
         origins: Origins,
         open: Open,
     ) -> Result<Self, ServeError> {
@@ -63,6 +67,7 @@ impl Desk {
             address: server.address,
             origin: flags.origin.as_ref().map(ToString::to_string),
             rules: flags.rules(),
+            patience,
             access: Access::new(flags.edge_token.as_deref(), origins)?,
             open,
             listening: Arc::new(Semaphore::new(PLACES)),
@@ -71,7 +76,12 @@ impl Desk {
     }
 }
 
-/// The routes below `/edge/`, or a word for who looks for an edge where there is none.
+/// The route that waits for the origin, as long as the edge does.
+pub fn waiting_route(desk: Desk) -> Router {
+    Router::new().route("/edge/fetch", get(fetch::read).post(fetch::change)).with_state(desk)
+}
+
+/// The other routes below `/edge/`, or a word for who looks for an edge where there is none.
 pub fn routes(desk: Option<Desk>) -> Router {
     let Some(desk) = desk else {
         let absent = "this companion has no edge: start it with --edge 127.0.0.1:3001";
@@ -81,7 +91,6 @@ pub fn routes(desk: Option<Desk>) -> Router {
     Router::new()
         .route("/edge/about", get(about))
         .route("/edge/events", get(events::listen))
-        .route("/edge/fetch", get(fetch::read).post(fetch::change))
         .route("/edge/purge", post(purge))
         .with_state(desk)
 }

@@ -24,6 +24,8 @@ pub use packed::{PackedFile, PackedSite};
 use source::Source;
 
 const INDEX: &str = "index.html";
+/// `trunk serve` writes this into its page, and replaces it with its address in each response.
+const TRUNK_PLACEHOLDER: &str = "{{__TRUNK_ADDRESS__}}";
 const NOT_FOUND: &str = include_str!("not_found.html");
 const NO_SITE: &str = include_str!("no_site.html");
 
@@ -115,7 +117,13 @@ fn open_folder(folder: &Path) -> Result<Contained, ServeError> {
     let no_site = |source: io::Error| ServeError::NoSite { folder: folder.to_owned(), source };
     let root = std::path::absolute(folder).map_err(no_site)?;
     let index = std::fs::read_to_string(root.join(INDEX)).map_err(no_site)?;
-    if policy::of_page(&index).is_none() {
+    if index.contains(TRUNK_PLACEHOLDER) {
+        tracing::warn!(
+            "{} holds the page of `trunk serve`, which works only under that command; build the site with \
+             `cargo xtask build` or `trunk build --release`",
+            folder.display()
+        );
+    } else if policy::of_page(&index).is_none() {
         tracing::warn!(
             "{INDEX} has no content security policy, so its inline scripts will not run; a release \
              build (`trunk build --release`) has one"

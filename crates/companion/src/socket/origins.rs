@@ -33,9 +33,10 @@ impl Origins {
         let Some(origin) = headers.get(header::ORIGIN) else { return Ok(()) };
         let origin = origin.to_str().unwrap_or_default();
         let host = headers.get(header::HOST).and_then(|host| host.to_str().ok());
-        if self.allowed.iter().any(|allowed| allowed.eq_ignore_ascii_case(origin))
-            || is_own(origin, host)
-        {
+        // A library may write the default port, which a browser leaves out.
+        let is_allowed = self::origin(origin).is_ok_and(|sent| self.allowed.contains(&sent));
+        let is_as_written = self.allowed.iter().any(|allowed| allowed.eq_ignore_ascii_case(origin));
+        if is_allowed || is_as_written || is_own(origin, host) {
             return Ok(());
         }
         let advice = match self::origin(origin) {
@@ -78,7 +79,8 @@ fn is_address(host: &str) -> bool {
 }
 
 /// Reads the address of a site or an app, and writes it as a browser sends it (RFC 6454 §6.2): in lower case and
-/// ASCII, and without the default port of its scheme.
+/// ASCII, and without the default port of its scheme. Some libraries, such as Starscream on iOS, send the WebSocket's
+/// own address, `ws://host:port`.
 pub fn origin(text: &str) -> Result<String, String> {
     let refuse = |why: &str| {
         Err(format!(
@@ -96,9 +98,6 @@ pub fn origin(text: &str) -> Result<String, String> {
         return refuse("an origin is a scheme, a host and, if needed, a port");
     };
     let (scheme, host) = (url.scheme(), url.host_str().unwrap_or_default());
-    if matches!(scheme, "ws" | "wss") {
-        return refuse("name the page that opens the WebSocket, and not the WebSocket");
-    }
     if host.is_empty() && scheme != "file" {
         return refuse("the host is missing");
     }
@@ -153,6 +152,7 @@ mod tests {
             ("tauri://localhost", "tauri://localhost"),
             ("chrome-extension://abcdef/", "chrome-extension://abcdef"),
             ("app://.", "app://."),
+            ("ws://192.168.1.5:3000", "ws://192.168.1.5:3000"),
             ("file://", "file://"),
         ] {
             assert_eq!(origin(text).as_deref(), Ok(sent));
@@ -167,7 +167,7 @@ mod tests {
             ("https://", "a host"),
             ("http://example.org:99999", "a port"),
             ("https://example.org/chat", "no path"),
-            ("wss://example.org", "name the page"),
+            ("wss://example.org/ws/chat", "no path"),
             ("https://*.example.org", "wildcards"),
             ("null", "web server"),
         ] {
@@ -177,7 +177,12 @@ mod tests {
 
     #[test]
     fn the_option_is_recommended_only_where_it_works() {
-        for (sent, works) in [("capacitor://localhost", true), ("null", false), ("a b", false)] {
+        for (sent, works) in [
+            ("capacitor://localhost", true),
+            ("wss://chat.test:443", true),
+            ("null", false),
+            ("a b", false),
+        ] {
             let headers = HeaderMap::from_iter([(header::ORIGIN, HeaderValue::from_static(sent))]);
             let refusal = Origins::new(Vec::new()).judge(&headers).unwrap_err();
             assert_eq!(refusal.contains("--allow-origin"), works, "{refusal}");

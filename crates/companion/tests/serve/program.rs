@@ -131,6 +131,14 @@ async fn it_serves_until_a_signal_and_ends_well() {
     }
 }
 
+#[test]
+fn the_page_of_trunk_serve_gets_a_warning() {
+    let folder = Folder::new();
+    folder.write("index.html", "<script>const address = '{{__TRUNK_ADDRESS__}}';</script>");
+    let (_, log) = Program::start(&mut serve(&folder.site(), &[])).end_by("TERM");
+    assert!(log.contains("holds the page of `trunk serve`"), "{log}");
+}
+
 #[tokio::test]
 async fn without_a_command_it_serves_the_site_in_dist() {
     let folder = tempfile::tempdir().unwrap();

@@ -4,12 +4,13 @@
 use std::fs;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use chat_room::protocol::{Ask, Join, Tell, VERSION};
 
 use super::backplane::Redis;
 use super::fixture::Folder;
-use super::program::{Program, serve};
+use super::program::{self, Program, serve};
 use super::talk::Client;
 
 /// The rooms of the samples, each with as many messages.
@@ -59,4 +60,27 @@ async fn a_history_in_a_redis_opens_whole() {
     let mut command = serve(&folder.site(), &["--backplane", &redis.url()]);
     let program = Program::start(command.env_remove("FAULTLINE_HISTORY"));
     opens_whole(program.address).await;
+}
+
+/// The launcher's own tests have the lines of `cargo run`.
+#[test]
+fn released_flags_are_still_there_with_their_variables() {
+    let flags = include_str!("../../../server/tests/released/bca53e20/flags-companion.txt");
+    let [of_program, of_serve, of_origin] = [&[][..], &["serve"], &["origin"]].map(|command| {
+        let help = Command::new(program::path()).args(command).arg("--help").output().unwrap();
+        String::from_utf8(help.stdout).unwrap()
+    });
+    for line in flags.lines().filter(|line| !line.starts_with("cargo ")) {
+        let (help, flag) = match line.split_once(' ') {
+            Some(("serve", flag)) => (&of_serve, flag),
+            Some((_, flag)) => (&of_origin, flag),
+            None => (&of_program, line),
+        };
+        assert!(help.split([' ', '\n', '[']).any(|word| word == flag), "{line}");
+    }
+    let variables = include_str!("../../../server/tests/released/bca53e20/variables-companion.txt");
+    let named = of_serve + &of_origin;
+    for variable in variables.lines() {
+        assert!(named.split([' ', '=', ']']).any(|word| word == variable), "{variable}");
+    }
 }

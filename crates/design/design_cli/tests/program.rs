@@ -53,7 +53,11 @@ fn help_advice_and_errors_name_this_program() {
 
 #[test]
 fn released_flags_are_still_there() {
-    for line in include_str!("../../../server/tests/released/a8caf2b8/flags-design.txt").lines() {
+    let releases = [
+        include_str!("../../../server/tests/released/a8caf2b8/flags-design.txt"),
+        include_str!("../../../server/tests/released/bca53e20/flags-design.txt"),
+    ];
+    for line in releases.into_iter().flat_map(str::lines) {
         let (command, flag) = line.rsplit_once(' ').unwrap_or(("", line));
         assert!(run(&format!("{command} --help")).1.contains(flag), "{line}");
     }

@@ -10,6 +10,7 @@ tests! {
     each_lab: each_mistake_has_its_effect_and_its_fix;
     each_lab: the_lesson_has_two_to_four_pictures_and_one_near_its_top;
     each_lab: a_sequence_diagram_has_the_numbers_of_the_steps_above_it;
+    "two-phase-commit": the_released_diagram_has_its_steps;
 }
 
 /// The labs whose nodes exchange the messages of a protocol.
@@ -93,4 +94,13 @@ fn a_sequence_diagram_has_the_numbers_of_the_steps_above_it(entry: &'static Entr
         assert!(numbers.len() >= 3 && sequence.items.len() <= 30, "{} items", sequence.items.len());
         assert!(entry.begin(&sequence.link).is_ok(), "{}", sequence.link);
     }
+}
+
+fn the_released_diagram_has_its_steps() {
+    let lesson = include_str!("../../../server/tests/released/bca53e20/lesson.md");
+    let block = lesson.split("```").find_map(|block| block.strip_prefix("sequence\n")).unwrap();
+    let block = block.split("Caption:").next().unwrap();
+    let items = Sequence::read(labs::find("two-phase-commit").unwrap(), block).unwrap().items;
+    assert_eq!(Vec::from_iter(items.iter().filter_map(|item| item.number)), ["1", "2", "3"]);
+    assert_eq!(items.len(), 11);
 }

@@ -10,7 +10,7 @@ tests! {
     all_labs: minutes_match_their_golden_file;
 }
 
-const TABLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/minutes/table.rs");
+const TABLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../lab_list/src/minutes/table.rs");
 
 /// The allowance for a look at a stop's last picture.
 const LOOKING_MS: f64 = 10_000.0;

@@ -6,3 +6,5 @@ pub mod demo_origin;
 pub mod policy;
 #[cfg(feature = "serde")]
 pub mod protocol;
+#[doc(hidden)]
+pub mod reasons;

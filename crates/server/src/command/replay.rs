@@ -115,7 +115,9 @@ impl Replay {
             .map(|path| data_file(entry, path, Some(&text))?.parse())
             .transpose()?;
         let machine = entry.machine(&link.recipe, data.as_ref()).map_err(bad_input)?;
-        let Opened { mut run, notices } = link::open(link, machine, Limits::default());
+        let Opened { mut run, mut notices } = link::open(link, machine, Limits::default());
+        // A preset's actions were not copied from anywhere, and so have no fingerprint.
+        notices.retain(|notice| opening.is_none() || !matches!(notice, Notice::Unsealed));
         let playhead = run.playhead();
         let trace = Trace::of(&mut run, playhead.step, self.facts)?;
         Ok(Replayed { entry, run, trace, playhead, notices })

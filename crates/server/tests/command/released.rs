@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::faultline;
 
 /// Every command with its flags.
-const FLAGS: [&str; 7] = [
+const FLAGS: [&str; 8] = [
     include_str!("../released/e6e8a32/flags.txt"),
     include_str!("../released/d4c6b59/flags.txt"),
     include_str!("../released/d0872f40/flags.txt"),
@@ -16,6 +16,7 @@ const FLAGS: [&str; 7] = [
     include_str!("../released/2d6ad6df/flags.txt"),
     include_str!("../released/4ecd1adb/flags.txt"),
     include_str!("../released/a8caf2b8/flags.txt"),
+    include_str!("../released/bca53e20/flags.txt"),
 ];
 /// Links with a task, each with the exit code of `faultline judge`.
 const TASKS: [&str; 4] = [
@@ -93,9 +94,13 @@ fn released_keys_are_still_printed() {
 
 /// The exit code and the JSON of a command for designs. Its files are samples of one release.
 fn on_samples(release: &str, line: &str) -> (Option<i32>, Value) {
+    any_on_samples(release, &format!("design {line}"))
+}
+
+fn any_on_samples(release: &str, line: &str) -> (Option<i32>, Value) {
     let folder = format!("{}/tests/released/{release}/", env!("CARGO_MANIFEST_DIR"));
     let place = |word: &str| [if word.ends_with(".toml") { &folder } else { "" }, word].concat();
-    let words = Vec::from_iter(["design"].into_iter().chain(line.split(' ')).map(place));
+    let words = Vec::from_iter(line.split(' ').map(place));
     let words = Vec::from_iter(words.iter().map(String::as_str).chain(["--json"]));
     let done = faultline(&words, b"");
     (done.code, done.json())
@@ -168,6 +173,26 @@ fn the_keys_of_a_sizing_keep_their_types() {
             }
         }
     }
+}
+
+#[test]
+fn the_keys_of_assumptions_warnings_and_notes_keep_their_types() {
+    let mut reports = BTreeMap::new();
+    for row in rows(include_str!("../released/bca53e20/json-keys.tsv")) {
+        let report = reports.entry(row[2]).or_insert_with(|| any_on_samples("bca53e20", row[2]).1);
+        assert_types(report, row[0], row[1]);
+    }
+}
+
+#[test]
+fn an_import_takes_the_released_kinds() {
+    let traces = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/designs/traces.json");
+    for kind in ["service", "database", "cache", "queue", "object-storage", "third-party"] {
+        let done = faultline(&["design", "import", traces, "--kind", &format!("none={kind}")], b"");
+        assert!(!done.err.contains("invalid value"), "{kind}: {}", done.err);
+    }
+    let done = faultline(&["design", "import", traces, "--kind", "none=teapot"], b"");
+    assert!(done.err.contains("invalid value"), "{}", done.err);
 }
 
 /// These need the engine.

@@ -13,9 +13,18 @@ pub const ENGINE: &str = "quickjs-wasi";
 /// The package with the editor of scripts.
 pub const EDITOR: &str = "prism-code-editor";
 
+/// The variable that keeps every build from running npm.
+pub const NO_NPM: &str = "FAULTLINE_NO_NPM";
+
+/// Whether that variable is set, and is neither empty nor 0.
+pub fn is_declined() -> bool {
+    std::env::var_os(NO_NPM).is_some_and(|value| !value.is_empty() && value != "0")
+}
+
 /// The arguments with which npm installs these packages alone. Without a network it gives up soon.
-pub const INSTALL: [&str; 7] = [
+pub const INSTALL: [&str; 8] = [
     "ci",
+    "--prefer-offline",
     "--omit=dev",
     "--ignore-scripts",
     "--no-audit",
@@ -37,6 +46,9 @@ pub fn folder(root: &Path, scratch: &Path, name: &str) -> Result<PathBuf, String
     };
     if let Some(folder) = installed(root).or_else(|| installed(scratch)) {
         return Ok(folder);
+    }
+    if is_declined() {
+        return Err(format!("{NO_NPM} is set"));
     }
     let failed = |why: std::io::Error| format!("npm could not install {name}: {why}");
     fs::create_dir_all(scratch).map_err(failed)?;

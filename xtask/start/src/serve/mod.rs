@@ -4,12 +4,14 @@
 //! go on in a second process, which ends with the companion. All write into one folder, which is being served.
 
 mod host;
+mod options;
 mod served;
 mod steps;
+mod toolchain;
 
 use std::env;
-use std::ffi::OsStr;
-use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::ffi::{OsStr, OsString};
+use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener, TcpStream};
 use std::process::{Command, ExitCode, Stdio};
 use std::thread;
 use std::time::Duration;
@@ -19,9 +21,10 @@ use bundler::Build;
 
 use crate::project::{self, Project};
 use crate::site::{self, Inputs};
-use crate::wasm_std::{self, StdFrom, Toolchain};
+use crate::wasm_std::{self, Toolchain};
 use crate::{commands, run};
 use host::Host;
+use options::Options;
 use served::Served;
 use steps::{Step, Steps};
 
@@ -40,45 +43,49 @@ const BESIDE: &str = "FAULTLINE_BUILD_BESIDE";
 /// Between two looks at the companion.
 const LOOK: Duration = Duration::from_millis(100);
 
-/// Serves until a signal ends it.
-pub fn serve(project: &Project, std_from: StdFrom) -> Result<ExitCode> {
+/// Serves until a signal ends it. The `words` are its options.
+pub fn serve(project: &Project, words: &[OsString]) -> Result<ExitCode> {
+    let Some(options) = &Options::read(words)? else {
+        println!("{}", options::HELP);
+        return Ok(ExitCode::SUCCESS);
+    };
     if let Ok(address) = env::var(BESIDE) {
-        return beside_the_companion(project, std_from, address.parse()?);
+        return beside_the_companion(project, options, address.parse()?);
     }
     let (listener, edge) = (listen("FAULTLINE_LISTEN", ADDRESS)?, listen("FAULTLINE_EDGE", EDGE)?);
-    let (address, edge_address) = (listener.local_addr()?, edge.local_addr()?);
+    let (listen_address, edge_address) = (listener.local_addr()?, edge.local_addr()?);
+    let address = local(listen_address);
     let served = Served::empty(project, address.port())?;
     let host = Host::start(listener, served.folder.clone())?;
     println!(
         "Faultline is at http://{address}/ (stop with Ctrl-C). The page opens by itself when it is compiled."
     );
-    let builder = Builder { project, toolchain: toolchain(project, std_from)?, served };
-    let plan = builder.plan()?;
+    let builder = Builder::new(project, options, served)?;
+    let plan = &builder.plan()?;
     let mut steps = Steps::plan(&builder.served, address, plan)?;
     if !steps.take(plan[0], || builder.build(plan[0]))? {
         // An open tab learns it from the host.
         thread::sleep(steps::TOLD);
         return Ok(ExitCode::FAILURE);
     }
-    if !steps.begin(Step::Companion, || builder.build(Step::Companion))? {
+    let companion = || {
+        let mut companion = Command::new(project.program("faultline-companion"));
+        companion.args([format!("--listen={listen_address}"), format!("--edge={edge_address}")]);
+        companion.arg("--site").arg(&builder.served.folder).args(&options.passed);
+        companion.env("FAULTLINE_LOG", env::var_os("FAULTLINE_LOG").unwrap_or(LOG.into()));
+        companion
+    };
+    // A wrong variable would end the companion after it has taken over the port, and the labs with it.
+    let ready =
+        || builder.build(Step::Companion).and_then(|()| run::run(companion().arg("--dry-run")));
+    if !steps.begin(Step::Companion, ready)? {
         // The labs work without it.
         builder.build_the_rest(&mut steps)?;
         return host.wait();
     }
     drop((host, edge));
     start_second_process(address, &steps)?;
-    let mut companion = Command::new(project.program("faultline-companion"));
-    companion.args([
-        "--listen",
-        &address.to_string(),
-        "--edge",
-        &edge_address.to_string(),
-        "--site",
-    ]);
-    companion
-        .arg(&builder.served.folder)
-        .env("FAULTLINE_LOG", env::var_os("FAULTLINE_LOG").unwrap_or(LOG.into()));
-    run::become_it(companion)
+    run::become_it(companion())
 }
 
 /// Takes an address at once, so that nobody learns after minutes that it is in use.
@@ -92,35 +99,44 @@ fn listen(variable: &str, default: &str) -> Result<TcpListener> {
     })
 }
 
-/// The toolchain with the standard library for wasm32. Only where rustup cannot add that is `xtask` compiled.
-fn toolchain(project: &Project, std_from: StdFrom) -> Result<Toolchain> {
-    if wasm_std::present(std_from).is_none() {
-        println!("Rust's standard library for {} is missing.", wasm_std::TARGET);
-        if std_from == StdFrom::Debian || wasm_std::from_rustup().is_err() {
-            let source = (std_from != StdFrom::Any)
-                .then(|| format!("--std-from={std_from:?}").to_lowercase());
-            run::run(commands::by_cargo(project).arg("setup").args(source))?;
-        }
+/// The address at which this machine reaches a listener. A page at 0.0.0.0 is no secure context, and gets no shared
+/// memory.
+fn local(mut address: SocketAddr) -> SocketAddr {
+    if address.ip().is_unspecified() {
+        address.set_ip(if address.is_ipv4() {
+            Ipv4Addr::LOCALHOST.into()
+        } else {
+            Ipv6Addr::LOCALHOST.into()
+        });
     }
-    wasm_std::present(std_from).context("no toolchain has the standard library for wasm32")
+    address
 }
 
 struct Builder<'a> {
     project: &'a Project,
     toolchain: Toolchain,
+    declines_npm: bool,
     served: Served,
 }
 
-impl Builder<'_> {
+impl<'a> Builder<'a> {
+    fn new(project: &'a Project, options: &Options, served: Served) -> Result<Self> {
+        let toolchain = toolchain::find(project, options)?;
+        Ok(Self { project, toolchain, declines_npm: options.declines_npm, served })
+    }
+
     /// The first labs come alone only where all labs were never built.
-    fn plan(&self) -> Result<&'static [Step]> {
-        Ok(if self.inputs()?.made(&self.project.site()).is_some() {
-            &[Step::Optimised, Step::Companion]
-        } else if site::folder(self.project, Build::Quick).exists() {
-            &[Step::AllLabs, Step::Companion, Step::Optimised]
+    fn plan(&self) -> Result<Vec<Step>> {
+        if self.inputs()?.made(&self.project.site()).is_some() {
+            return Ok(vec![Step::Optimised, Step::Companion]);
+        }
+        let mut plan = if site::folder(self.project, Build::Quick).exists() {
+            vec![Step::AllLabs, Step::Companion]
         } else {
-            &[Step::FirstLabs, Step::Companion, Step::AllLabs, Step::Optimised]
-        })
+            vec![Step::FirstLabs, Step::Companion, Step::AllLabs]
+        };
+        plan.extend((!self.declines_npm).then_some(Step::Optimised));
+        Ok(plan)
     }
 
     fn build(&self, step: Step) -> Result<()> {
@@ -129,7 +145,12 @@ impl Builder<'_> {
             Step::FirstLabs => quick(Build::First)?,
             Step::AllLabs => quick(Build::Quick)?,
             Step::Companion => {
-                return run::run(self.tool("cargo").args(["build", "--package", "companion"]));
+                return run::run(self.tool("cargo").args([
+                    "build",
+                    "--locked",
+                    "--package",
+                    "companion",
+                ]));
             }
             Step::Optimised => {
                 if self.inputs()?.made(&self.project.site()).is_none() {
@@ -165,6 +186,7 @@ impl Builder<'_> {
         // Caches for later edits would make each step take longer. An error needs no list of what was compiled.
         command.env("CARGO_INCREMENTAL", env::var_os("CARGO_INCREMENTAL").unwrap_or("0".into()));
         command.env("CARGO_TERM_QUIET", "true");
+        command.envs(self.declines_npm.then_some((npm_packages::NO_NPM, "1")));
         let folders = env::var_os("PATH").unwrap_or_default();
         let path =
             env::join_paths(self.project.node().into_iter().chain(env::split_paths(&folders)));
@@ -196,20 +218,18 @@ fn start_second_process(address: SocketAddr, steps: &Steps) -> Result<()> {
 /// The second process.
 fn beside_the_companion(
     project: &Project,
-    std_from: StdFrom,
+    options: &Options,
     address: SocketAddr,
 ) -> Result<ExitCode> {
     #[cfg(unix)]
     end_with_parent(env::var(PARENT)?.parse()?);
     let served = Served::at(project, address.port());
     let mut steps = Steps::resume(&served, address)?;
-    // A system may not connect to the address that stands for all its interfaces.
-    while !address.ip().is_unspecified() && TcpStream::connect(address).is_err() {
+    while TcpStream::connect(address).is_err() {
         thread::sleep(LOOK);
     }
     steps.end(Step::Companion)?;
-    Builder { project, toolchain: toolchain(project, std_from)?, served }
-        .build_the_rest(&mut steps)?;
+    Builder::new(project, options, served)?.build_the_rest(&mut steps)?;
     Ok(ExitCode::SUCCESS)
 }
 

@@ -211,6 +211,9 @@ impl Setup {
     /// # Errors
     /// When there are too few or too many shards.
     pub fn members(&self) -> Result<Members, Cannot> {
+        if self.shards > placements::members::SHARDS_MAX {
+            return Err(Cannot::TooManyShards { shards: self.shards.into() });
+        }
         let shard = |id| HashRing::shard(id, self.weights, self.zones);
         Members::new((1..=self.shards).map(shard).collect())
     }

@@ -411,6 +411,11 @@ const CASES: &[(&str, &[Step])] = &[
             ),
             step(
                 "GET",
+                Some("200 | cache-control: max-age=600 | age: 900 | a"),
+                "200 | fwd=uri-miss; detail=stale-on-arrival",
+            ),
+            step(
+                "GET",
                 Some(
                     "200 | cache-control: max-age=60 | date: Sun, 06 Nov 1994 08:49:37 GMT | etag: \"a\" | a",
                 ),

@@ -29,14 +29,23 @@ async fn an_origin_is_asked_over_tls_if_its_certificate_is_trusted() {
     tokio::spawn(answer(listener, TlsAcceptor::from(Arc::new(config))));
     let folder = Folder::new();
     folder.write("certificate.pem", &made.cert.pem());
-    for (is_trusted, status) in [(true, 200), (false, 502)] {
-        let mut command = serve(&folder.site(), &["--edge", "127.0.0.1:0", "--origin", &origin]);
+    let by_address = origin.replace("localhost", "127.0.0.1");
+    let pool = format!("{origin},{by_address}");
+    for (origin, is_trusted, status, words) in [
+        (&origin, true, 200, "hi"),
+        (&origin, false, 502, "certificate is not trusted"),
+        (&by_address, true, 502, "certificate is for another host name"),
+        (&pool, false, 502, "certificate is not trusted"),
+    ] {
+        let mut command = serve(&folder.site(), &["--edge", "127.0.0.1:0", "--origin", origin]);
         command.env_remove("SSL_CERT_DIR");
         if is_trusted {
             command.env("SSL_CERT_FILE", folder.site().join("certificate.pem"));
         }
         let program = Program::start(&mut command);
-        assert_eq!(get(program.edge(), "/").await.status, status);
+        let answer = get(program.edge(), "/").await;
+        let body = String::from_utf8_lossy(&answer.body);
+        assert!(answer.status == status && body.contains(words), "{origin}: {body}");
     }
 }
 

@@ -27,6 +27,8 @@ pub struct Camera {
     pub scale: f64,
     /// Whether a person has chosen it.
     is_scaled: bool,
+    /// The step at which the messages last changed it.
+    fitted_at: Option<u64>,
     /// The unit at the first pixel.
     pub left: f64,
     /// Whether the playhead is kept in sight.
@@ -36,21 +38,28 @@ pub struct Camera {
 impl Camera {
     /// At the start of a run, by time.
     pub fn new() -> Camera {
-        let (axis, scale) = (Axis::Time, UNKNOWN);
-        Camera { axis, scale, is_scaled: false, left: -BEFORE / scale, follows: true }
+        Camera::at_start(Axis::Time)
+    }
+
+    fn at_start(axis: Axis) -> Camera {
+        let scale = if axis == Axis::Steps { STEP } else { UNKNOWN };
+        let left = -BEFORE / scale;
+        Camera { axis, scale, is_scaled: false, fitted_at: None, left, follows: true }
     }
 
     /// Another axis, around the playhead.
     pub fn turn(&mut self, axis: Axis, playhead: Playhead, room: f64) {
-        let scale = if axis == Axis::Steps { STEP } else { UNKNOWN };
-        *self = Camera { axis, scale, is_scaled: false, left: -BEFORE / scale, follows: true };
+        *self = Camera::at_start(axis);
         self.follow(playhead, room);
     }
 
     /// As large as the messages ask for, unless a person has chosen. It is changed only where it is
     /// far off, so that the picture stands still.
+    ///
+    /// Another scale brings other messages into sight, which may ask for the first scale again. So it changes at most
+    /// once in a step.
     pub fn fit(&mut self, arrows: &[Arrow], playhead: Playhead, room: f64) {
-        if self.is_scaled || self.axis == Axis::Steps {
+        if self.is_scaled || self.axis == Axis::Steps || self.fitted_at == Some(playhead.step) {
             return;
         }
         let took = |arrow: &Arrow| match arrow.end {
@@ -63,6 +72,7 @@ impl Camera {
         let scale = MESSAGE / *middling as f64;
         if !(0.5..=2.0).contains(&(scale / self.scale)) {
             self.scale = scale.clamp(SCALES.0, SCALES.1);
+            self.fitted_at = Some(playhead.step);
             self.left = -BEFORE / self.scale;
             self.follow(playhead, room);
         }

@@ -263,8 +263,9 @@ impl Panel {
         let sight = &ctx.props().sight;
         let room = View::of(sight).room;
         let latest = self.asked.unwrap_or(sight.story.look);
-        if sight.width > 0 && !self.camera.is_held_by(latest, room) {
-            let look = self.camera.look(room);
+        let look = self.camera.look(room);
+        // Each answer draws the panel again, so the same question would never end.
+        if sight.width > 0 && look != latest && !self.camera.is_held_by(latest, room) {
             self.asked = Some(look);
             sight.on.emit(Wish::Look(look));
         }

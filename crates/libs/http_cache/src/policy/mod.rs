@@ -44,13 +44,13 @@ mod date;
 
 mod directives;
 mod fields;
-mod freshness;
+pub(crate) mod freshness;
 pub mod invalidation;
 pub mod passing;
 pub mod range;
 mod reuse;
 mod storability;
-mod targeted;
+pub(crate) mod targeted;
 mod terms;
 #[cfg(test)]
 mod tests;

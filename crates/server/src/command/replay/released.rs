@@ -5,8 +5,8 @@ use std::path::PathBuf;
 
 use super::Replay;
 
-const RELEASES: [&str; 7] =
-    ["e6e8a32", "d4c6b59", "d0872f40", "cbc77f03", "2d6ad6df", "4ecd1adb", "a8caf2b8"];
+const RELEASES: [&str; 8] =
+    ["e6e8a32", "d4c6b59", "d0872f40", "cbc77f03", "2d6ad6df", "4ecd1adb", "a8caf2b8", "bca53e20"];
 
 /// The released digests of wrong results, each with the right one. `CHANGELOG.md` has the corrections.
 const CORRECTED: [(&str, &str); 3] = [
@@ -70,7 +70,7 @@ fn replay_files(folder: &str) -> usize {
 
 #[test]
 fn links_show_the_same_runs() {
-    assert_eq!(replay_links(|lab| !["own-protocol", labs::on_call::SLUG].contains(&lab)), 481);
+    assert_eq!(replay_links(|lab| !["own-protocol", labs::on_call::SLUG].contains(&lab)), 635);
 }
 
 #[test]
@@ -112,7 +112,7 @@ mod scripts {
 
     #[test]
     fn links_show_the_same_runs() {
-        assert_eq!(replay_links(|lab| lab == "own-protocol"), 13);
+        assert_eq!(replay_links(|lab| lab == "own-protocol"), 15);
     }
 
     #[test]

@@ -45,6 +45,10 @@ pub struct Answer {
     pub picture: Option<String>,
     /// The version that its contents name, where they are of the demo origin.
     pub version: Option<Version>,
+    /// Why the edge has no response from the origin, in the edge's words.
+    pub failure: Option<String>,
+    /// Whether the body broke off, or was too long to read.
+    pub is_cut: bool,
 }
 
 impl Answer {
@@ -58,6 +62,16 @@ impl Answer {
     /// The field `Cache-Status` (RFC 9211).
     pub fn cache_status(&self) -> String {
         self.field("cache-status").unwrap_or_default()
+    }
+
+    /// What the edge did, and why.
+    pub fn explained(&self) -> String {
+        let what = match &self.failure {
+            Some(why) => ["The edge has no response to give, because ", why, "."].concat(),
+            None => Told::of(&self.cache_status()).explained(),
+        };
+        let cut = " The body broke off or did not end, so the page read only a part.";
+        if self.is_cut { what + cut } else { what }
     }
 }
 
@@ -135,7 +149,7 @@ fn line(answer: &Answer, is_old: bool) -> Tag {
         .child(tag!(div).text(measured_duration(answer.took_ms)))
         .child(
             tag!(div)
-                .child(tag!(p).text(told.explained()))
+                .child(tag!(p).text(answer.explained()))
                 .child(tag!(code).text(answer.address.clone()))
                 .child(tag!(code).text(said)),
         )

@@ -9,6 +9,7 @@ use yew::Callback;
 use super::answers::{Answer, quoted};
 use super::foresight::Asked;
 use super::knowledge::version;
+use super::told::{Outcome, Told};
 use crate::cdn::message::Version;
 use http_cache::protocol::{About, Fetched, Happened, Purged};
 
@@ -28,15 +29,20 @@ pub fn fetch(asked: &Asked, on: Callback<Result<Answer, String>>) {
         // Of a long body the companion tells only the beginning.
         let is_picture =
             |text: &String| text.starts_with("<svg") && text.len() as u64 == fetched.bytes;
-        Answer {
+        let mut answer = Answer {
             address: address.clone(),
             status: fetched.status,
             took_ms: fetched.whole_us as f64 / 1e3,
             version: fetched.text.as_deref().and_then(version),
-            picture: fetched.text.filter(is_picture),
+            picture: fetched.text.clone().filter(is_picture),
             fields: fetched.fields,
+            is_cut: !fetched.is_whole,
             ..Answer::default()
+        };
+        if Told::of(&answer.cache_status()).outcome() == Outcome::Failed {
+            answer.failure = fetched.text.map(|why| why.trim_end().to_owned());
         }
+        answer
     };
     ask("GET", &path, "", on.reform(move |fetched: Result<_, _>| fetched.map(&answer)));
 }
@@ -71,6 +77,12 @@ fn ask<T: DeserializeOwned + 'static>(
         let read = match answered.status() {
             Ok(200) => serde_json::from_str(&text)
                 .map_err(|_| "the companion is another one than this page’s".to_owned()),
+            // A proxy before the companion answers with a page of its own, or with nothing.
+            Ok(status @ 1..) if text.trim().is_empty() || text.starts_with('<') => {
+                let is_late = matches!(status, 408 | 504);
+                let what = if is_late { "did not answer in time" } else { "gave no answer" };
+                Err(format!("the companion {what} (status {status})"))
+            }
             Ok(1..) => Err(text.trim_end().to_owned()),
             _ => Err("the companion does not answer".to_owned()),
         };

@@ -2,12 +2,16 @@
 
 use super::answers::Answer;
 use super::told::{Outcome, Told};
+use http_cache::policy::{Exchange, Refusal, Request, Response, Rules, keep};
+use http_cache::reasons::{CACHE_CONTROL, deciding};
 use widgets::tag;
 use widgets::tag::Tag;
 
 /// The headers that are shown, in this order.
-const NAMES: [&str; 8] = [
+const NAMES: [&str; 10] = [
     "Cache-Status",
+    "CDN-Cache-Control",
+    "Surrogate-Control",
     "Cache-Control",
     "Expires",
     "Age",
@@ -30,6 +34,7 @@ pub fn draw(answer: Option<&Answer>) -> Tag {
 }
 
 fn meaning(name: &str, value: &str, answer: &Answer) -> String {
+    let (decides, _) = deciding(&answer.fields);
     let meaning = match name {
         "Cache-Status" => {
             let told = Told::of(value);
@@ -39,10 +44,15 @@ fn meaning(name: &str, value: &str, answer: &Answer) -> String {
                 Outcome::Revalidated => "The origin answered 304: the copy is still right.",
                 Outcome::Miss if told.has_copy() => "The edge asked the origin, and stored a copy.",
                 Outcome::Miss => "The edge asked the origin, and stored nothing.",
-                Outcome::Failed => "The origin did not answer.",
+                Outcome::Failed => "The edge got no response from the origin.",
             }
         }
-        "Cache-Control" => return directives(value),
+        _ if name == decides => return allowed(&answer.fields),
+        "Cache-Control" | "Expires" if decides != CACHE_CONTROL => {
+            return ["Browsers follow it. The edge follows ", decides, " instead."].concat();
+        }
+        "CDN-Cache-Control" => "The edge ignores it, because its syntax is wrong.",
+        "Surrogate-Control" => return ["The edge follows ", decides, " instead."].concat(),
         "Expires" => "Copies are fresh until then, unless max-age says otherwise.",
         "Age" => return ["The origin made or confirmed it ", value, " s ago."].concat(),
         "Last-Modified" if answer.field("ETag").is_some() => "The time of the last change.",
@@ -53,34 +63,48 @@ fn meaning(name: &str, value: &str, answer: &Answer) -> String {
     meaning.to_owned()
 }
 
-/// What the directives of `Cache-Control` allow a shared cache (RFC 9111, section 5.2.2, and RFC 5861).
-fn directives(value: &str) -> String {
-    let value = value.to_ascii_lowercase();
-    let has = |name: &str| value.split(',').any(|part| part.trim() == name);
-    let seconds = |name: &str| {
-        let mut parts = value.split(',').filter_map(|part| part.trim().strip_prefix(name));
-        parts.find_map(|rest| rest.strip_prefix('=')?.trim_matches('"').parse::<u64>().ok())
+/// What the deciding header allows the edge. The edge's rules say it of a response with only such headers.
+fn allowed(fields: &[(String, String)]) -> String {
+    let controls =
+        fields.iter().filter(|(name, _)| name.to_ascii_lowercase().ends_with("-control"));
+    let mut fields = Vec::from_iter(controls.cloned());
+    fields.push(("etag".to_owned(), "\"a\"".to_owned()));
+    let request = Request { method: "GET", path: "/", fields: &fields[..0].to_vec() };
+    let response = Response { status: 200, fields: &fields };
+    let (header, directives) = deciding(&fields);
+    let terms = match keep(&Rules::default(), &request, &response, Exchange::at(0)) {
+        Ok(terms) => terms,
+        Err(Refusal::Private) => return "Only the reader’s browser may store it.".to_owned(),
+        Err(_) if header == CACHE_CONTROL => return "No cache may store it.".to_owned(),
+        Err(_) => return "The edge may not store it.".to_owned(),
     };
-    let words = match seconds("s-maxage").or(seconds("max-age")) {
-        _ if has("no-store") => "No cache may store it.",
-        _ if has("private") => "Only the reader’s browser may store it.",
-        fresh if has("no-cache") || fresh == Some(0) => "The edge must ask the origin each time.",
-        Some(fresh) => {
-            let stale = seconds("stale-while-revalidate")
-                .map(|stale| format!(", and a stale one for {stale} s while it asks"));
-            return format!(
-                "The edge may serve a copy for {fresh} s{}.",
-                stale.unwrap_or_default()
-            );
+    let has_ttl = directives.s_maxage.or(directives.max_age).is_some();
+    match (terms.fresh_ms / 1000, terms.revalidating_ms / 1000) {
+        _ if !has_ttl && !terms.is_always_validated => {
+            "It does not say how long a copy is fresh.".to_owned()
         }
-        None => "It does not say how long a copy is fresh.",
-    };
-    words.to_owned()
+        (_, 0) if terms.is_never_fresh() => "The edge must ask the origin each time.".to_owned(),
+        (0, stale) => {
+            format!("A copy is stale at once. The edge may serve it for {stale} s while it asks.")
+        }
+        (fresh, 0) => format!("The edge may serve a copy for {fresh} s."),
+        (fresh, stale) => format!(
+            "The edge may serve a copy for {fresh} s, and a stale one for {stale} s while it asks."
+        ),
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// The meaning of each of these lines of a response.
+    fn meanings(lines: &[&str]) -> Vec<String> {
+        let field = |line: &&str| line.split_once(": ").map(|(a, b)| (a.to_owned(), b.to_owned()));
+        let answer =
+            Answer { fields: lines.iter().filter_map(field).collect(), ..Answer::default() };
+        answer.fields.iter().map(|(name, value)| meaning(name, value, &answer)).collect()
+    }
 
     #[test]
     fn the_strictest_directive_is_explained() {
@@ -88,13 +112,48 @@ mod tests {
             ("public, max-age=60", "a copy for 60 s."),
             ("Max-Age=\"60\", s-maxage=5", "a copy for 5 s."),
             ("max-age=10,stale-while-revalidate=60", "a stale one for 60 s"),
+            ("max-age=0, stale-while-revalidate=600", "serve it for 600 s while it asks"),
+            ("max-age=10, stale-while-revalidate=60, must-revalidate", "a copy for 10 s."),
             ("max-age=60, private", "Only the reader’s browser"),
             ("private, no-store", "No cache"),
             ("no-cache=\"set-cookie\", max-age=9", "for 9 s"),
             ("max-age=0", "each time"),
+            ("no-cache, max-age=60", "each time"),
             ("public", "does not say"),
         ] {
-            assert!(directives(value).contains(words), "{value}: {}", directives(value));
+            let meaning = &meanings(&[&format!("Cache-Control: {value}")])[0];
+            assert!(meaning.contains(words), "{value}: {meaning}");
+        }
+    }
+
+    #[test]
+    fn only_the_deciding_header_says_what_the_edge_may_do() {
+        for (lines, words) in [
+            (
+                ["CDN-Cache-Control: max-age=600", "Cache-Control: max-age=0"],
+                ["for 600 s", "follows CDN-"],
+            ),
+            (
+                ["Surrogate-Control: max-age=60", "Cache-Control: no-store"],
+                ["for 60 s", "follows Surrogate-"],
+            ),
+            (
+                ["Surrogate-Control: max-age=60", "Cache-Control: private"],
+                ["follows Cache-", "Only the"],
+            ),
+            (
+                ["CDN-Cache-Control: no-store", "Surrogate-Control: max-age=9"],
+                ["edge may not", "follows CDN-"],
+            ),
+            (
+                ["CDN-Cache-Control: max-age=x y", "Cache-Control: max-age=5"],
+                ["ignores it", "for 5 s"],
+            ),
+            (["CDN-Cache-Control: max-age=5", "Expires: 0"], ["for 5 s", "Browsers follow it"]),
+        ] {
+            for (meaning, words) in meanings(&lines).iter().zip(words) {
+                assert!(meaning.contains(words), "{lines:?}: {meaning}");
+            }
         }
     }
 }

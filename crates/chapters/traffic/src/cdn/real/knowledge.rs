@@ -72,7 +72,7 @@ impl Knowledge {
                 got + 1,
                 newest + 1
             ),
-            None => self.timed(how, answer, told),
+            None => self.timed(how, answer),
         });
         self.answers.push(shown::Answer {
             who: READER,
@@ -127,7 +127,7 @@ impl Knowledge {
     }
 
     /// How an answer was served and how long it took; of a hit, beside the miss before it.
-    fn timed(&self, how: Option<How>, answer: &Answer, told: Told<'_>) -> String {
+    fn timed(&self, how: Option<How>, answer: &Answer) -> String {
         let miss = self.answers.iter().rfind(|answer| matches!(answer.got, Some((_, How::Miss))));
         let took = measured_duration(answer.took_ms);
         let status = match answer.status {
@@ -151,7 +151,7 @@ impl Knowledge {
                     "{status}A hit: the edge answered from its copy in {took}. The miss before it took {miss}."
                 )
             }
-            _ => format!("{status}{word} took {took}. {}", told.explained()),
+            _ => format!("{status}{word} took {took}. {}", answer.explained()),
         }
     }
 

@@ -117,8 +117,17 @@ impl<'a> Told<'a> {
             Some("no-store") => ". The origin forbids keeping the response.",
             Some("set-cookie") => ". The response sets a cookie, and is not kept.",
             Some("no-lifetime") => {
-                ". The response does not say how long it is fresh, and is not kept."
+                ". The response is never fresh and cannot be revalidated, so it is not kept."
             }
+            Some("stale-on-arrival") => {
+                ". The response is already older than its TTL, and is not kept."
+            }
+            Some("origin-clock-behind") => {
+                ". The origin’s clock is behind, so the response seems stale, and is not kept."
+            }
+            Some("vary-star") => ". The response says “Vary: *”, and is not kept.",
+            Some("too-large") => ". The response is too large to keep.",
+            Some("no-length") => ". The response does not mark its end, and is not kept.",
             _ => ".",
         };
         [why, then].concat()

@@ -2,12 +2,16 @@
 
 use super::foresight::Foreseen;
 use super::told::Outcome;
+use http_cache::policy::Refusal;
 
 /// What the rules say of the next answer.
 pub fn foretold(foreseen: Foreseen) -> String {
     match foreseen {
         Foreseen::Hit(left) => ["a hit, fresh for another ", &left.to_string(), " s"].concat(),
         Foreseen::Miss => "a miss, unless another client has asked before".to_owned(),
+        Foreseen::NotKept(Refusal::Useless) => {
+            "a miss, since the last response was not fresh, and was not kept".to_owned()
+        }
         Foreseen::NotKept(why) => {
             ["a miss, since the last response was not kept (", why.word(), ")"].concat()
         }

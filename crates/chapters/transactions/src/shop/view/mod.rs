@@ -21,7 +21,7 @@ mod words;
 pub use read::{Booking, Source};
 pub use shown::Shown;
 pub use stage::draw;
-#[cfg(feature = "all-labs")]
+#[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 pub(crate) use stage::over;
 pub use words::since;
 

@@ -1,0 +1,55 @@
+//! What the CDN's panel gets of a real origin, through `/edge/fetch`.
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use http_cache::protocol::{About, Fetched};
+
+use super::super::client::{ask, get};
+use super::super::fixture::Folder;
+use super::super::program::{Program, serve};
+use super::ground::Ground;
+
+const HEAD: &[u8] = b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n";
+
+async fn fetch(companion: SocketAddr, query: &str, headers: &[&str]) -> Fetched {
+    let answer = ask(companion, "GET", &format!("/edge/fetch?{query}"), headers).await;
+    serde_json::from_slice(&answer.body).unwrap()
+}
+
+#[tokio::test]
+async fn the_origin_gets_a_user_agent() {
+    let ground = Ground::new(&[]).await;
+    for (query, headers, agent) in [
+        ("path=/a", &[][..], "faultline/"),
+        ("path=/b", &["User-Agent: Browser/1"], "Browser/1"),
+        ("path=/c&field=user-agent:Own/2", &["User-Agent: Browser/1"], "Own/2"),
+    ] {
+        ground.reply(vec![(Duration::ZERO, [HEAD, b"hi"].concat())]);
+        assert_eq!(fetch(ground.server.address, query, headers).await.status, 200);
+        let seen = ground.seen().concat();
+        assert!(
+            seen.contains(&format!("user-agent: {agent}")) && seen.contains("accept: */*"),
+            "{seen}"
+        );
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn it_waits_as_long_as_the_edge_and_says_when_the_time_ran_out() {
+    let (ground, folder) = (Ground::new(&[]).await, Folder::new());
+    let about = get(ground.server.address, "/edge/about").await;
+    let origin = serde_json::from_slice::<About>(&about.body).unwrap().origin.unwrap();
+    let mut command = serve(&folder.site(), &["--edge=127.0.0.1:0", "--origin", &origin]);
+    let program = Program::start(command.args(["--request-timeout=500ms", "--edge-timeout=3s"]));
+    ground.reply(vec![(Duration::from_millis(700), [HEAD, b"hi"].concat())]);
+    assert_eq!(fetch(program.address, "path=/slow", &[]).await.text.as_deref(), Some("hi"));
+    let _silent = ground.hold(Vec::new(), Vec::new());
+    let late = fetch(program.address, "path=/silent", &[]).await;
+    assert_eq!(
+        (late.status, late.text.as_deref()),
+        (504, Some("the origin did not answer in time\n"))
+    );
+    let _endless = ground.hold(vec![(Duration::ZERO, HEAD.to_vec())], Vec::new());
+    assert!(!fetch(program.address, "path=/endless", &[]).await.is_whole);
+}
