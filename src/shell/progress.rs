@@ -4,6 +4,8 @@ use crate::shell::browser;
 
 /// The story was followed to its end.
 pub const STORY: &str = "story";
+/// The three steps of *Play* were taken.
+pub const STEPS: [&str; 3] = ["used", "broken", "proved"];
 /// Before the key of a challenge that was solved.
 pub const TASK: &str = "task-";
 
@@ -24,6 +26,11 @@ impl Progress {
     /// Whether this was done.
     pub fn has(&self, what: &str) -> bool {
         self.0.split(' ').any(|done| done == what)
+    }
+
+    /// Whether the lab counts on the path: after its three steps, or after its story.
+    pub fn is_complete(&self) -> bool {
+        self.has(STORY) || STEPS.iter().all(|step| self.has(step))
     }
 
     /// How many challenges were solved.

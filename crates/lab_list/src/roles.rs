@@ -3,9 +3,24 @@
 use crate::{LABS, Listing};
 pub use lab_kit::Role;
 
-/// The labs with which the front page begins, by their slugs.
-pub const FEATURED: [&str; 6] =
-    ["hash-ring", "snowflake", "two-phase-commit", "blocking-queue", "chat", "cdn"];
+/// The labs of the prototypes, by their slugs. The front page numbers them, and a learner's path begins with them.
+pub const FEATURED: [&str; 8] = [
+    "hash-ring",
+    "snowflake",
+    "two-phase-commit",
+    "blocking-queue",
+    "threads",
+    "websocket",
+    "chat",
+    "cdn",
+];
+
+/// The lab after this one on a learner's path: the prototypes, and then the other labs in the order of the list.
+pub fn after(slug: &str) -> Option<&'static Listing> {
+    let others = LABS.iter().filter(|lab| !FEATURED.contains(&lab.card.slug));
+    let path = FEATURED.into_iter().filter_map(crate::listed).chain(others);
+    path.skip_while(|lab| lab.card.slug != slug).nth(1)
+}
 
 /// Each role with its lab, in the order of the list.
 pub fn all() -> impl Iterator<Item = (&'static Listing, Role)> {
@@ -36,10 +51,10 @@ mod tests {
     }
 
     #[test]
-    fn the_featured_labs_exist_and_leave_no_chapter_empty() {
-        assert!(FEATURED.iter().all(|slug| crate::listed(slug).is_some()));
-        for level in crate::path::LEVELS {
-            assert!(level.labs.iter().any(|(slug, _)| !FEATURED.contains(slug)), "{}", level.name);
-        }
+    fn the_path_has_each_lab_once_and_the_prototypes_first() {
+        let next = |slug: &&str| Some(after(slug)?.card.slug);
+        let path =
+            Vec::from_iter(std::iter::successors(Some(FEATURED[0]), next).take(2 * LABS.len()));
+        assert!(path.starts_with(&FEATURED) && path.len() == LABS.len(), "{path:?}");
     }
 }
