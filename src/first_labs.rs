@@ -24,7 +24,7 @@ pub fn more_labs() -> Tag {
     let about = "They are compiled after the first labs, with the board, the interview and On call. Until then, \
                  the search does not find them.";
     tag!(section, class: "chapter")
-        .child(tag!(h2).text(format!("{} more labs", lab_list::minutes::absent().count())))
+        .child(tag!(h2).text(format!("{} labs still to come", lab_list::minutes::absent().count())))
         .child(tag!(p, class: "empty").text(about))
 }
 

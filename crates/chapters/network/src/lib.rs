@@ -10,7 +10,6 @@ mod login;
 pub mod socket;
 #[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 mod transport;
-#[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 pub mod websocket;
 
 lab_kit::chapter! {
@@ -19,7 +18,6 @@ lab_kit::chapter! {
     labs: [
         #[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
         transport::Transport => "three-way handshake syn sequence number retransmission sliding receive window flow control congestion control slow start fast retransmit head-of-line blocking alternating bit mathis webrtc peer to peer nat stun turn ice signalling server hole punching http quic ftp smtp imap",
-        #[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
         websocket::WebSocket => "long polling server-sent events sse push upgrade handshake round trip cursor",
         chat::Chat => "real room websocket messaging redis pub/sub idempotent acknowledgement at least once at most once exactly once send queue message id offset",
         #[cfg(any(feature = "all-labs", not(feature = "first-labs")))]

@@ -48,7 +48,7 @@ impl Step {
     fn details(self) -> &'static str {
         match self {
             Step::FirstLabs => {
-                "hash ring, Snowflake, two-phase commit, queue, chat, CDN, blog, threads"
+                "hash ring, Snowflake, two-phase commit, queue, threads, WebSockets, chat, CDN, blog"
             }
             Step::Companion => "the tab For real of chat and CDN",
             Step::AllLabs => "with the board, the interview and On call",
