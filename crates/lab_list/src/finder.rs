@@ -45,7 +45,7 @@ const TAUGHT_BY: &[(&str, &str)] = &[
 /// What a question has around its topic. A search that has no other words needs these.
 const FILLERS: &str = "how what why when where which who do does did is are was can could should would will \
     i we you my our me it its this that there a an the to of in on for from with about into between and or \
-    add use set make get want need work works mean means happens please";
+    vs versus against add use set make get want need work works mean means happens please";
 
 /// One text of an entry.
 struct Field {
@@ -230,6 +230,10 @@ mod tests {
             ("What is a Bloom filter?", "bloom filter"),
             ("how does consistent hashing work", "consistent hashing"),
             ("when should I use a saga", "saga"),
+            ("threads vs processes", "threads"),
+            ("processes versus threads", "threads"),
+            ("threads or processes", "threads"),
+            ("polling against WebSockets", "websocket"),
         ] {
             assert_eq!(found(question)[0], found(topic)[0], "{question}");
         }

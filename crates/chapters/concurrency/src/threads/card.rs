@@ -4,7 +4,7 @@ use kernel::Knob;
 
 use lab_kit::check::grid::Grid;
 use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use lab_kit::{Card, Data, Lab, Lesson, Preset, Role};
 
 use super::closed_forms;
 use super::grids;
@@ -28,6 +28,10 @@ impl Lab for Threads {
              accesses, and whichever thread crashes or is cancelled?",
         ),
     };
+    const ROLES: &'static [Role] = &[
+        Role::Shortcut("Run the job", "?tab=play"),
+        Role::Tagline("Threads against processes, on one job"),
+    ];
     const KNOBS: &'static [Knob] = knobs::KNOBS;
     const CHOICES: &[(&str, &[&str])] = &[
         (

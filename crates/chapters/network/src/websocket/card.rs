@@ -8,7 +8,7 @@ use lab_kit::check::Trial;
 use lab_kit::check::grid::Grid;
 use lab_kit::guide::{Guide, Usage};
 use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
+use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset, Role};
 
 impl Lab for WebSocket {
     const CARD: Card = Card {
@@ -21,6 +21,10 @@ impl Lab for WebSocket {
             "Can a text be lost, whenever page and server send and whenever connections break?",
         ),
     };
+    const ROLES: &'static [Role] = &[
+        Role::Shortcut("Send a message", "?tab=play"),
+        Role::Tagline("The server sends without being asked"),
+    ];
     const KNOBS: &'static [Knob] = knobs::KNOBS;
     const CHOICES: &[(&str, &[&str])] =
         &[("way", &["all four", "polling", "long polling", "server-sent events", "WebSocket"])];
