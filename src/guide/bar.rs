@@ -16,7 +16,6 @@ use crate::ui::lab_ref::LabRef;
 use crate::ui::words::sentence;
 use lab_kit::guide::{Look, Ruling};
 use lab_kit::released_names::label;
-use lab_list::path::{LEVELS, Level};
 use lab_list::replaced::{has_replacements, replacements};
 use lab_list::roles::{self, Role};
 use widgets::diagram::Colour;
@@ -299,8 +298,9 @@ fn of_end(lab: LabRef, is_embed: bool, on: &Callback<Msg>) -> Parts {
     let ways = buttons("ways-on", ways.into_iter().flatten().collect(), None, false, on);
     let mut text = vec![said(lab, guide.ending)];
     text.extend(proof.map(|question| small("One run proves nothing. ", question.text)));
-    text.extend([ways, tag!(h3).text("Remember"), tag!(ol).children(remember)]);
+    text.push(ways);
     text.extend(next_lab(lab, is_embed).filter(|_| planned.is_none()));
+    text.extend([tag!(h3).text("Remember"), tag!(ol).children(remember)]);
     text.splice(1..1, planned.map(|it| it.onwards()));
     let exits =
         vec![ask("Back", Ask::Stop(guide.story.len() - 1)), ask("Play on from here", Ask::Leave)];
@@ -309,14 +309,12 @@ fn of_end(lab: LabRef, is_embed: bool, on: &Callback<Msg>) -> Parts {
 
 /// The lab after this one on the path.
 fn next_lab(lab: LabRef, is_embed: bool) -> Option<Tag> {
-    let path = LEVELS.iter().flat_map(Level::listed);
-    let next = path.skip_while(|it| it.card.slug != lab.card.slug).nth(1)?.card;
-    let link = tag!(a, href: Route::lab(next.slug).write(), target: is_embed.then_some("_blank"));
+    let next = roles::after(lab.card.slug)?.card;
+    let link = tag!(a, class: "button path-next", href: Route::lab(next.slug).write(),
+        target: is_embed.then_some("_blank"), title: next.question);
     Some(
-        tag!(p)
-            .text("Next lab: ")
-            .child(link.text(next.title))
-            .text([" – ", next.question].concat()),
+        link.text(["Next: ", next.title].concat())
+            .child(tag!(span, "aria-hidden": "true").text("→")),
     )
 }
 
