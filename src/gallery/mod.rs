@@ -1,4 +1,4 @@
-//! The gallery: a search, and every lab once. The featured labs fill the first screen, and the chapters follow.
+//! The gallery: a search, and every lab once. The prototypes fill the first screen, and the chapters follow.
 
 mod first_screen;
 mod lines;
@@ -23,8 +23,8 @@ use widgets::tag::Tag;
 use yew::html::onpointerenter;
 use yew::prelude::*;
 
-/// The list of all labs. A card has a picture from the start. It plays under the pointer, so a long list loads
-/// no lab's program.
+/// The list of all labs. A card has a picture from the start. It plays only under the pointer, so a long list
+/// loads no lab's program.
 pub struct Gallery {
     search: Search,
     pointed: &'static str,
@@ -95,13 +95,14 @@ impl Gallery {
             .on(Rc::new(onpointerenter::Wrapper::new(point)))
     }
 
-    /// The featured labs, and then the other labs of each chapter.
+    /// The prototypes, and then the other labs of each chapter that has any.
     fn labs(&self, ctx: &Context<Self>) -> Tag {
         let card = |lab: &'static Listing| self.pointable(ctx, lab, &Route::lab(lab.card.slug));
         let featured = FEATURED.into_iter().filter_map(lab_list::listed);
         let featured = tag!(ul, class: "featured", "aria-label": "Labs to begin with")
-            .children(featured.map(|lab| first_screen::featured(lab, card(lab))));
-        let mut chapters = tag!(div, class: "chapters").child(featured);
+            .children(featured.map(|lab| first_screen::featured(lab, card(lab))))
+            .child(first_screen::further_labs());
+        let mut chapters = tag!(div, class: "chapters", id: first_screen::CHAPTERS);
         let others =
             |level: &Level| level.listed().filter(|lab| !FEATURED.contains(&lab.card.slug));
         for level in LEVELS.iter().filter(|level| others(level).next().is_some()) {
@@ -109,21 +110,27 @@ impl Gallery {
             chapters =
                 chapters.child(tag!(section, class: "chapter").child(heading(level)).child(cards));
         }
-        chapters
+        tag!(div).child(featured).child(chapters)
     }
 }
 
-/// What this is, and what a search has found.
+/// What this is, how far the learner is, and what a search has found.
 fn hero(found: Option<&Found>) -> Tag {
-    let lead =
-        "Six prototypes to begin with. Use each by hand, follow its story, and read its code.";
-    tag!(div, class: "hero")
+    let lead = format!(
+        "Each lab is one system. Begin with these {} prototypes; {} more labs follow.",
+        FEATURED.len(),
+        first_screen::further_count()
+    );
+    let words = tag!(div)
         .child(tag!(h1).text("Play with a distributed system. Break it. Prove it."))
         .child(tag!(p, class: "lead", hidden: found.is_some()).text(lead))
-        .child(tag!(p, class: "empty", role: "status").text(found.map(|it| it.status.clone())))
+        .child(tag!(p, class: "empty", role: "status").text(found.map(|it| it.status.clone())));
+    tag!(div, class: "hero")
+        .child(words)
+        .maybe(found.is_none().then(first_screen::progress).flatten())
 }
 
-/// A chapter's name, what it teaches, and which of its labs stand among the featured ones.
+/// A chapter's name, what it teaches, and which of its labs stand among the prototypes.
 fn heading(level: &Level) -> Tag {
     let mut about = ["Learn ", level.afterwards].concat();
     let mut separator = ". Above, see also “";
@@ -139,15 +146,15 @@ fn link(route: &Route, text: &'static str) -> Tag {
 }
 
 /// What the learner has done in a lab, if anything.
-fn done(lab: &Listing) -> Option<String> {
-    let progress = Progress::of(lab.card.slug);
+fn done(lab: &Listing, progress: &Progress) -> Option<String> {
     let solved =
         if lab_list::replaced::has_replacements(lab.card.slug) { 0 } else { progress.solved() };
-    match (progress.has(progress::STORY), solved) {
+    let how = if progress.has(progress::STORY) { "✓ Story seen" } else { "✓ Three steps done" };
+    match (progress.is_complete(), solved) {
         (false, 0) => None,
-        (true, 0) => Some("✓ Story seen".to_owned()),
+        (true, 0) => Some(how.to_owned()),
         (false, solved) => Some(format!("{solved} solved")),
-        (true, solved) => Some(format!("✓ Story seen · {solved} solved")),
+        (true, solved) => Some(format!("{how} · {solved} solved")),
     }
 }
 
@@ -164,22 +171,40 @@ pub fn card(lab: &'static Listing, is_live: bool) -> Tag {
     card_to(lab, is_live, &Route::lab(lab.card.slug))
 }
 
-fn card_to(lab: &'static Listing, is_live: bool, route: &Route) -> Tag {
+/// The picture of a card. A prototype has a sketch of its idea, drawn by hand in `static/cards`, whose labels can be
+/// read on the smallest card. Another lab has a still of its stage, which can play.
+fn picture(lab: &'static Listing, is_live: bool) -> Tag {
+    let slug = lab.card.slug;
+    if FEATURED.contains(&slug) {
+        let file = ["cards/", slug, ".svg"].concat();
+        let sketch = tag!(img, class: "sketch", loading: "lazy", alt: "", src: file);
+        return tag!(div, class: "thumb").child(sketch);
+    }
     let live = THUMB
         .here()
         .filter(|_| is_live)
         .map(|draw| draw(ThumbProps { lab: LabRef(lab), is_touchable: false }));
-    let thumb = tag!(div, class: "thumb", "aria-hidden": "true", title: lab.picture)
-        .children(still(lab.card.slug));
+    tag!(div, class: "thumb", "aria-hidden": "true", title: lab.picture)
+        .children(still(slug))
+        .maybe(live)
+}
+
+fn card_to(lab: &'static Listing, is_live: bool, route: &Route) -> Tag {
+    let progress = Progress::of(lab.card.slug);
+    let number = FEATURED.iter().position(|slug| *slug == lab.card.slug).map(|nth| nth + 1);
     let minutes =
         lab_list::minutes::of(lab).map(|minutes| tag!(i).text(format!("{minutes} min story")));
     let (name, rest) =
         lab.card.title.split_at(lab.card.title.find(": ").unwrap_or(lab.card.title.len()));
     tag!(a, class: "card", href: route.write())
         .key(lab.card.slug)
-        .child(thumb.maybe(live))
-        .child(tag!(b).text(name).child(tag!(span).text(rest)))
+        .child(picture(lab, is_live))
+        .child(
+            tag!(b, "data-number": number, "data-complete": progress.is_complete())
+                .text(name)
+                .child(tag!(span).text(rest)),
+        )
         .child(tag!(span).text(lab.card.question).text(" ").maybe(minutes))
         .maybe(first_screen::tagline(lab).map(|line| tag!(span, class: "tagline").text(line)))
-        .maybe(done(lab).map(|done| tag!(small, class: "tone-ok").text(done)))
+        .maybe(done(lab, &progress).map(|done| tag!(small, class: "tone-ok").text(done)))
 }

@@ -99,7 +99,7 @@ mod tests {
     #[test]
     fn a_digest_is_listed_once() {
         assert_eq!(entry("page-lab-0a.wasm", "0a"), ["page-lab-0a.wasm"]);
-        assert_eq!(entry("cards/cdn-dark.webp", "0a"), ["cards/cdn-dark.webp", "0a"]);
+        assert_eq!(entry("cards/saga-dark.webp", "0a"), ["cards/saga-dark.webp", "0a"]);
     }
 
     #[test]
