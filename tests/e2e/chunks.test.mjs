@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 
 import { WITH_WORKER, hold, launch, open, started } from "./support/chromium.mjs";
+import { fromMenu } from "./support/front_page.mjs";
 import { SLUG, openLab } from "./support/lab.mjs";
 import { answer } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
@@ -65,7 +66,7 @@ test("every card has a picture without its lab, which is loaded under the pointe
     await picture.evaluate((image) => image.decode());
   }
   assert.deepEqual(slugs.filter((slug) => asked.has(own(slug))), [SLUG]);
-  // The visit of each lab plays its own card.
+  // The visit of each lab but the prototypes plays its own card.
   await card(page, slugs.at(-1)).hover();
   await card(page, slugs.at(-1)).locator(".live svg").first().waitFor();
   assert.deepEqual(complaints, []);
@@ -97,7 +98,7 @@ test("the pages for an interview come on demand, and all cards come without thei
   await page.goto(`${site}#/`);
   await page.locator(".start .live svg").first().waitFor();
   assert.ok(!asked.has(own("page-ways")));
-  await page.getByRole("link", { name: "Interview", exact: true }).click();
+  await fromMenu(page, "Interview");
   await page.getByRole("link", { name: "All interview cards" }).click();
   await page.locator(".interview-cards article").nth(slugs.length - 1).waitFor();
   assert.deepEqual(slugs.filter((slug) => asked.has(own(slug))), [SLUG]);

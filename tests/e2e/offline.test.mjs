@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 
 import { WITH_WORKER, launch, open, started } from "./support/chromium.mjs";
+import { fromMenu } from "./support/front_page.mjs";
 import { SLUG, slugs } from "./support/lab.mjs";
 import { answer } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
@@ -100,7 +101,7 @@ test("the page for teachers keeps all labs, and then shows its frame offline", a
   const host = await serveFolder(process.env.FAULTLINE_SITE, "/some/sub/path/");
   const { page, close } = await open(browser, { ...WITH_WORKER, reducedMotion: "reduce" });
   await visit(page, host.url);
-  await page.getByRole("link", { name: "Teach", exact: true }).click();
+  await fromMenu(page, "Teach");
   await page.locator(".teach").waitFor();
   await keepAll(page);
   await page.getByText(KEPT).waitFor();
@@ -116,7 +117,7 @@ test("without service workers there is no button", async () => {
   await page.goto(companion);
   await page.locator("a.card").first().waitFor();
   assert.equal(await page.getByRole("button", { name: "Keep all labs offline" }).count(), 0);
-  await page.getByRole("link", { name: "Teach", exact: true }).click();
+  await fromMenu(page, "Teach");
   await page.getByText("This browser cannot keep the labs here").waitFor();
   await close();
 });

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
+import { fromMenu } from "./support/front_page.mjs";
 import { natively } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -23,7 +24,7 @@ async function assertAccessible(page) {
 test("an incident is lost, won by going back, diagnosed, and explained", async () => {
   const { page, complaints, close } = await newTab();
   await page.goto(site);
-  await page.getByRole("link", { name: "On call", exact: true }).click();
+  await fromMenu(page, "On call");
   await title(page, "Can you stop");
   await assertAccessible(page);
   await page.getByRole("link", { name: "No payment goes through" }).click();

@@ -1,4 +1,4 @@
-// Takes the pictures that stand in the repository, of the page as it is: each lab's card and link preview, the ring and
+// Takes the pictures that stand in the repository, of the page as it is: each lab's still and link preview, the ring and
 // the briefs of the ways in, the animation of the README, and the pictures of the docs. `cargo xtask pictures` builds
 // the site, serves it and runs this. Arguments choose among `PICTURES` by the start of their paths, as in `docs/`.
 import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
@@ -123,7 +123,7 @@ function enlarge(card, hasWords) {
   document.body.append(cover);
 }
 
-// Each card as it stands under the pointer when motion is reduced.
+// Each card as it stands under the pointer when motion is reduced. A card with a sketch needs no still.
 async function cards(colorScheme) {
   const { page, close } = await open(browser, { colorScheme, reducedMotion: "reduce" });
   const session = await page.context().newCDPSession(page);
@@ -133,16 +133,20 @@ async function cards(colorScheme) {
     const slug = (await card.getAttribute("href")).split("/").at(-1);
     // The front page hides this picture of the ring, which a search shows.
     await card.locator(".thumb").evaluate((thumb) => void (thumb.style.display = "block"));
+    const hasSketch = (await card.locator(".sketch").count()) > 0;
     const take = async (path, viewport, format, hasWords) => {
       await page.setViewportSize(viewport);
       await card.hover();
-      await card.locator(".live svg").first().waitFor();
+      await card.locator(hasSketch ? ".sketch" : ".live svg").first().waitFor();
       await card.evaluate(enlarge, hasWords);
+      await page.locator("#cover .sketch").evaluateAll((all) => Promise.all(all.map((image) => image.decode())));
       const { data } = await session.send("Page.captureScreenshot", { format, quality: 70 });
       writeFileSync(new URL(path, root), data, "base64");
       await page.locator("#cover").evaluate((cover) => cover.remove());
     };
-    await take(`static/cards/${slug}-${colorScheme}.webp`, { width: 700, height: 520 }, "webp", false);
+    if (!hasSketch) {
+      await take(`static/cards/${slug}-${colorScheme}.webp`, { width: 700, height: 520 }, "webp", false);
+    }
     if (colorScheme === "light") {
       await take(`static/previews/${slug}.jpg`, PREVIEW.viewport, "jpeg", true);
     }

@@ -7,7 +7,7 @@ import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 
-// A newcomer's hands and eyes. Neither scrolls: what they need must be on the first screen.
+// A newcomer's hands and eyes. In a lab, neither scrolls: what they need must be on the first screen.
 function newcomer(page) {
   const inSight = async (locator) => {
     await locator.waitFor();
@@ -19,6 +19,7 @@ function newcomer(page) {
   return {
     page,
     inSight,
+    start: (name) => page.locator(".featured").getByRole("link", { name }).click(),
     follow: async (name) => (await inSight(page.getByRole("link", { name }))).click(),
     press: async (name) => (await inSight(page.getByRole("button", { name, exact: true }))).click(),
     see: (text, place = ".stage .fit") => inSight(page.locator(place).getByText(text).filter({ visible: true }).first()),
@@ -26,8 +27,8 @@ function newcomer(page) {
 }
 
 const SCENARIOS = {
-  async "a full and an empty queue block"({ follow, press, see }) {
-    await follow("Put an item");
+  async "a full and an empty queue block"({ start, press, see }) {
+    await start("Put an item");
     for (const result of ["Queue: 1 of 3", "Queue: 2 of 3", "Queue is full", /^blocked/]) {
       await press("Put an item");
       await see(result);
@@ -38,8 +39,8 @@ const SCENARIOS = {
     }
   },
 
-  async "an order commits, unless a dish or a rider is missing"({ follow, press, see }) {
-    await follow("Place an order");
+  async "an order commits, unless a dish or a rider is missing"({ start, press, see }) {
+    await start("Place an order");
     for (const [dish, ...results] of [
       ["ramen", "✓ confirmed"],
       ["ramen", "no dish left", "rolled back", "✕ refused"],
@@ -53,8 +54,8 @@ const SCENARIOS = {
     }
   },
 
-  async "an id has today's time, and a burst needs two ticks"({ page, follow, press, see }) {
-    await follow("Make an id");
+  async "an id has today's time, and a burst needs two ticks"({ page, start, press, see }) {
+    await start("Make an id");
     const before = Date.now();
     await press("Make an id");
     await see("time << 17 | worker << 12 | sequence");
@@ -69,16 +70,16 @@ const SCENARIOS = {
     await see(/^4,096/);
   },
 
-  async "Snowflake leads to a post with its id and its shard"({ follow, press, see }) {
-    await follow("Make an id");
+  async "Snowflake leads to a post with its id and its shard"({ start, follow, press, see }) {
+    await start("Make an id");
     await follow("Use such ids in a blog");
     await press("Ada writes a post");
     await see(/\b800\b/);
     await see(/Shard 2/i);
   },
 
-  async "fifty of a thousand shards move a twentieth of the keys"({ follow, press, see }) {
-    await follow("Try 1,000 shards");
+  async "fifty of a thousand shards move a twentieth of the keys"({ start, press, see }) {
+    await start("Try 1,000 shards");
     await press("Remove 50 shards");
     await see("99.9 %");
     await press("Add 50 shards");
@@ -87,8 +88,8 @@ const SCENARIOS = {
     }
   },
 
-  async "two people talk in a real room"({ page, follow, press, see, inSight }) {
-    await follow("Open a real room");
+  async "two people talk in a real room"({ page, start, press, see, inSight }) {
+    await start("Open a real room");
     const text = `Pizza at ${page.viewportSize().width}?`;
     await see(/Connected/, ".chat-seat");
     await (await inSight(page.locator(".chat-seat textarea"))).fill(text);
@@ -103,8 +104,8 @@ const SCENARIOS = {
     await page.locator(".chat-seat", { hasText: "Connected", hasNotText: text }).first().waitFor();
   },
 
-  async "the real proxy has a miss, then a hit"({ follow, press, see }) {
-    await follow("Fetch a page");
+  async "the real proxy has a miss, then a hit"({ start, press, see }) {
+    await start("Fetch a page");
     await see("The companion runs it", ".cdn-edge");
     await press("Fetch");
     await see(/^A miss took/, ".cdn-edge");
@@ -141,6 +142,7 @@ test("the search leads to the ordinary use", async () => {
     ["real chat", "chat?real=lobby"],
     ["cdn proxy", "cdn?tab=real"],
     ["food order", "two-phase-commit?tab=play"],
+    ["threads vs processes", "threads?tab=play"],
     ["histogram", "hash-ring?shards=1000"],
   ]) {
     await page.getByLabel("Search the labs").fill(words);

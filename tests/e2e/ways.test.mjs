@@ -6,6 +6,7 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { boxOf, started } from "./support/chromium.mjs";
+import { PROTOTYPES, fromMenu } from "./support/front_page.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
 
@@ -13,7 +14,8 @@ const site = process.env.FAULTLINE_URL;
 const WIDE = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };
 const INTERVIEW = "Interview";
-const WAYS = ["Review a design", INTERVIEW, "On call", "Protocols", "Teach", "Manual"];
+const WAYS = ["Review a design", "Manual"];
+const MENU = [INTERVIEW, "On call", "Protocols", "Teach"];
 
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 const title = (page, name) => page.getByRole("heading", { level: 1, name, exact: true }).waitFor();
@@ -36,23 +38,27 @@ async function assertAccessible(page) {
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
 }
 
-// Six labs come first, no lab comes twice, and each card says how long its story takes.
+// The prototypes come first, no lab comes twice, and each card says how long its story takes.
 async function assertLabs(page) {
   const cards = page.locator("a.card");
   const slugs = await cards.evaluateAll((links) => links.map((link) => link.hash.split("/").at(-1)));
-  assert.deepEqual(slugs.slice(0, 6), ["hash-ring", "snowflake", "two-phase-commit", "blocking-queue", "chat", "cdn"]);
+  assert.deepEqual(slugs.slice(0, PROTOTYPES.length), PROTOTYPES);
   assert.equal(new Set(slugs).size, slugs.length);
   assert.equal(await cards.filter({ hasText: /[1-9] min story/ }).count(), slugs.length);
 }
 
 for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
-  test(`the first screen has the ring, the search, six labs and the other ways in, and axe finds nothing behind them, ${viewport.width} pixels wide`, async () => {
+  test(`the first screen has the ring, the search, the prototypes and the other ways in, and axe finds nothing behind them, ${viewport.width} pixels wide`, async () => {
     const { page, complaints, close } = await front({ viewport, colorScheme });
     assert.ok(await isInView(page.locator(".drag-handle")));
     assert.ok(await isInView(page.getByLabel("Search the labs")));
     const inView = (links) => links.filter((link) => link.getBoundingClientRect().bottom <= innerHeight).map((link) => link.text);
-    assert.deepEqual(await page.locator("nav[aria-label=Site] a").evaluateAll(inView), WAYS);
-    assert.equal((await page.locator(".featured .use").evaluateAll(inView)).length, 6);
+    assert.deepEqual(await page.locator("nav[aria-label=Site] a:visible").evaluateAll(inView), WAYS);
+    const shortcuts = await page.locator(".featured .use").evaluateAll(inView);
+    assert.ok(shortcuts.length >= (viewport === WIDE ? PROTOTYPES.length : 4), shortcuts.join());
+    await assertAccessible(page);
+    await page.getByRole("button", { name: "More", exact: true }).click();
+    assert.deepEqual(await page.locator("nav[aria-label=Site] a:visible").evaluateAll(inView), [...WAYS, ...MENU]);
     await assertAccessible(page);
     assert.equal(await link(page, "Protocols").getAttribute("href"), "#/lab/own-protocol?tab=play");
     await assertLabs(page);
@@ -63,7 +69,7 @@ for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
     await page.locator(".interview-cards summary").first().click();
     await assertAccessible(page);
     await page.locator(".brand").click();
-    await link(page, "Teach").click();
+    await fromMenu(page, "Teach");
     await page.frameLocator("iframe").locator(".fit svg").first().waitFor();
     await assertAccessible(page);
     assert.equal(await page.title(), "Teach with Faultline · Faultline");
@@ -76,7 +82,7 @@ test("the plan counts stories and briefs, leads to the first that is not done, a
   const { page, complaints, close } = await front();
   await page.evaluate(() => ["chat", "retry-storm"].forEach((lab) => localStorage.setItem(`faultline.progress.${lab}`, "story")));
   await page.evaluate(() => localStorage.setItem("faultline.progress.whiteboard", "task-chat task-webhooks"));
-  await link(page, INTERVIEW).click();
+  await fromMenu(page, INTERVIEW);
   await page.getByText("4 of 30 stories and design problems done").waitFor();
   const days = await page.locator(".plan h2").allTextContents();
   assert.deepEqual(days.map((day) => day.endsWith("✓ Done")), [false, false, false, false, false, true, false, false]);
@@ -100,7 +106,7 @@ test("the plan counts stories and briefs, leads to the first that is not done, a
 test("each lab has an interview card, whose answer waits for a press and is always printed", async () => {
   const { page, close } = await front({ colorScheme: "dark" });
   const labs = await page.locator(".gallery a.card > b").allTextContents();
-  await link(page, INTERVIEW).click();
+  await fromMenu(page, INTERVIEW);
   await link(page, "All interview cards").click();
   await title(page, "Interview cards");
   assert.deepEqual((await page.locator("summary small").allTextContents()).sort(), labs.sort());
@@ -122,7 +128,7 @@ test("the teacher's examples work: the frame, the task, the solution, and the ta
   const { page, complaints, close } = await front();
   // A frame that is left while it loads its chunks would complain.
   const teach = async () => {
-    await link(page, "Teach").click();
+    await fromMenu(page, "Teach");
     await started(await (await page.locator("iframe").elementHandle()).contentFrame());
   };
   await teach();

@@ -72,7 +72,7 @@ test("the program and its site have every lab of the sources", async (t) => {
   const { page } = await open(browser, WITH_WORKER);
   await page.goto(url);
   await started(page);
-  const links = await page.locator(".chapters a.card").evaluateAll((all) => all.map((card) => card.hash));
+  const links = await page.locator(".gallery a.card").evaluateAll((all) => all.map((card) => card.hash));
   assert.deepEqual(links.map((link) => link.replace("#/lab/", "")).sort(), slugs);
 });
 

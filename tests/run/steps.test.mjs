@@ -9,6 +9,7 @@ import { after, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { launch, open, started } from "../e2e/support/chromium.mjs";
+import { PROTOTYPES } from "../e2e/support/front_page.mjs";
 
 const BUILD_MS = 30 * 60_000;
 const sites = join(process.env.CARGO_TARGET_DIR, "xtask");
@@ -95,13 +96,16 @@ test("each step opens what waits for it, and no tab in use reloads", { timeout: 
   await chat.evaluate(() => (globalThis.isSameDocument = true));
   const front = await run.tab("");
   await started(front);
-  const first = ["hash-ring", "snowflake", "two-phase-commit", "blocking-queue", "chat", "cdn", "blog", "threads"];
-  for (const slug of first) {
+  for (const slug of [...PROTOTYPES, "blog"]) {
     await front.locator(`a.card[href="#/lab/${slug}"]`).click();
     await front.locator(".stage .fit svg").first().waitFor();
     await front.getByTitle("All labs").click();
   }
-  await front.getByRole("heading", { name: /^\d+ more labs$/ }).waitFor();
+  await front.getByRole("heading", { name: /^\d+ labs still to come$/ }).waitFor();
+  // Only the blog's chapter has a lab beside the prototypes.
+  assert.deepEqual(await front.locator(".chapters h2").allTextContents(), ["Sharding and ids"]);
+  const coming = parseInt(await front.getByRole("heading", { name: "still to come" }).textContent(), 10);
+  await front.getByText(`${coming + 1} more labs follow`).waitFor();
   await front.getByRole("link", { name: "Review a design" }).click();
   await heading(front, "Not compiled yet");
   await heading(await run.tab("#/lab/sagga"), "Nothing is here");

@@ -1,4 +1,4 @@
-// The main paths in Safari's engine: the six first labs with For real, the board with a review, and an interview.
+// The main paths in Safari's engine: six of the prototypes with For real, the board with a review, and an interview.
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
 
@@ -101,6 +101,7 @@ test("a design on the board is reviewed and fixed", async () => {
 
 test("an interview runs from its questions to its report", async () => {
   await frontPage();
+  await press(/^More/, "nav button");
   await press(/^/, 'a[href="#/interview"]');
   await press(/^Payment service/);
   await press(/worse/);

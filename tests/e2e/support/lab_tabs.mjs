@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 
 import { resize } from "./chromium.mjs";
 import { done, run } from "./experiments.mjs";
+import { PROTOTYPES } from "./front_page.mjs";
 import { follow, tab } from "./lab.mjs";
 
 const [WIDE, PHONE] = [{ width: 1280, height: 800 }, { width: 390, height: 844 }];
@@ -82,8 +83,10 @@ export async function checkTabs(page, lab, note) {
   const card = page.locator(`.gallery a.card[href="#/lab/${lab.slug}"]`);
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await card.hover();
-  // The ring that can be dragged stands beside its card.
-  await card.or(card.locator("+ .start")).locator(".live svg:visible").first().waitFor();
+  // A prototype's card keeps its sketch.
+  if (!PROTOTYPES.includes(lab.slug)) {
+    await card.locator(".live svg:visible").first().waitFor();
+  }
   await page.emulateMedia({ reducedMotion: "reduce" });
   await card.click();
   await page.locator(".stage .fit svg").first().waitFor();

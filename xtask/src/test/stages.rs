@@ -208,7 +208,7 @@ pub const STAGES: &[Stage] = &[
     Stage {
         name: "main-paths",
         groups: &[Gate],
-        about: "a part of `e2e`: every lab opens; the six first labs, board, review, interview, On call and nginx work",
+        about: "a part of `e2e`: every lab opens; six of the prototypes, board, review, interview, On call and nginx work",
         needs: &[Need::WasmStd, NODE, Need::Chromium, Need::Nginx],
         run: e2e::main_paths,
     },
@@ -222,7 +222,7 @@ pub const STAGES: &[Stage] = &[
     Stage {
         name: "webkit",
         groups: &[All],
-        about: "the six first labs with For real, the board with a review, and an interview work in Safari's engine",
+        about: "six of the prototypes with For real, the board with a review, and an interview work in Safari's engine",
         needs: &[Need::WasmStd, NODE, Need::WebKit],
         run: e2e::in_webkit,
     },
