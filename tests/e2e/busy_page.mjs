@@ -88,7 +88,7 @@ const CASES = {
     await tab(page, "For real");
     const panel = page.locator(".threads-real");
     await panel.getByRole("button", { name: "Measure" }).click();
-    await panel.getByRole("status").filter({ hasText: /^Measured/ }).waitFor();
+    await panel.getByRole("status").filter({ hasText: /^Compared with/ }).waitFor();
     return lines(panel.locator(".threads-table tr"));
   },
 };

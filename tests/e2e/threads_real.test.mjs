@@ -36,10 +36,10 @@ async function openPanel(page, where, job, size) {
 async function measure(page) {
   await panel(page).getByRole("button", { name: "Measure" }).click();
   await page.waitForFunction(
-    () => /^(Measured|Measuring failed)/.test(document.querySelector(".threads-real [role=status]").innerText),
+    () => /^(Compared with|The results differ|Measuring failed)/.test(document.querySelector(".threads-real [role=status]").innerText),
     null,
   );
-  assert.match(await said(page).innerText(), /^Measured/);
+  assert.match(await said(page).innerText(), /^Compared with/);
 }
 
 // The rows of the table: who, how many, milliseconds, and the longest freeze in milliseconds.
@@ -73,6 +73,8 @@ test("page, shared memory and copies come to the same picture, and only the page
     "workers that return copies 2",
   ]);
   assert.match(await panel(page).innerText(), new RegExp(`✓ All gave the same picture, checksum ${PICTURE.medium}`));
+  assert.match(await said(page).innerText(), /one thread, 2 workers were .* with shared memory .*, and .* with message passing/);
+  await panel(page).locator(".threads-strips").getByText("2 workers, shared memory").waitFor();
   const [alone, ...others] = measured;
   // No frame comes while the page's own thread does the job. Both times are rounded.
   assert.ok(alone.freeze >= alone.ms - 1, `${alone.freeze} of ${alone.ms} ms`);
@@ -116,7 +118,7 @@ test("waits wait for the companion, one after the other and then two at once", a
   const { page, complaints, close } = await newTab();
   await page.addInitScript(countSlowRequests);
   await openPanel(page, site, "waits", "small");
-  await page.waitForFunction(() => /companion’s slow response/.test(document.querySelector(".threads-real").innerText));
+  await page.waitForFunction(() => /server’s slow response/.test(document.querySelector(".threads-real").innerText));
   await measure(page);
   const measured = await rows(page);
   assert.equal(measured.length, 4);

@@ -2,7 +2,7 @@
 //! frames, and how long each way took.
 
 use kernel::decimal::fixed;
-use lab_kit::measure::numbers::large;
+use lab_kit::measure::numbers::{counted, large};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::NodeRef;
@@ -24,8 +24,8 @@ pub enum Said {
     Resting(Step, Kind),
     /// It is measured.
     Running(Step, Kind),
-    /// All is measured.
-    Done,
+    /// The measurement is over, with this verdict.
+    Done(String),
     /// It could not be done, and why.
     Failed(String),
 }
@@ -64,7 +64,7 @@ impl Live<'_> {
                     .text([&done.to_string(), " of ", &parts.to_string(), " parts"].concat()),
             )
             .child(self.meter())
-            .child(strips(self.rows, self.width));
+            .child(strips(self.rows, self.job.kind, self.width));
         let picture = tag!(div, class: "threads-live").child(self.product(total)).child(beside);
         (tag!(p, class: tone, role: "status").text(said), picture)
     }
@@ -85,6 +85,7 @@ impl Live<'_> {
                 total,
                 &["primes below ", &large(self.job.numbers().into())].concat(),
             ),
+            Kind::Waits if total == 1 => number("waits", total, "wait is over"),
             Kind::Waits => number("waits", total, "waits are over"),
         }
     }
@@ -103,7 +104,7 @@ impl Live<'_> {
             tag!(p, class: if is_frozen { "threads-freeze tone-lost" } else { "threads-freeze" })
                 .text([if is_frozen { "✕ " } else { "" }, &fixed(longest_ms, 0), " ms"].concat());
         let missed =
-            ["longest time without a frame, ", &missed.to_string(), " frames missed"].concat();
+            ["longest time without a frame, ", &counted(missed, "frame"), " missed"].concat();
         tag!(div, class: "threads-meter")
             .child(face)
             .child(tag!(div).child(longest).child(tag!(p, class: "soft").text(missed)))
@@ -127,10 +128,10 @@ impl Said {
                 "",
             ),
             Said::IdleWaits(true) => {
-                ("Ready. Each part waits for the companion’s slow response.".to_owned(), "")
+                ("Ready. Each part waits for the server’s slow response.".to_owned(), "")
             }
             Said::IdleWaits(false) => (
-                "Ready. Each part waits for a timer, because no companion answers here.".to_owned(),
+                "Ready. Each part waits for a timer, because no server answers here.".to_owned(),
                 "",
             ),
             Said::Hiring(count) => (["Starting ", &count.to_string(), " workers"].concat(), ""),
@@ -138,9 +139,7 @@ impl Said {
                 (["Next: ", &doing(*way, *count, *kind)].concat(), "")
             }
             Said::Running((way, count), kind) => (doing(*way, *count, *kind), ""),
-            Said::Done => {
-                ("Measured. Measure again to see how much the times vary.".to_owned(), "")
-            }
+            Said::Done(verdict) => (verdict.clone(), ""),
             Said::Failed(why) => (["Measuring failed: ", why, "."].concat(), "error"),
         }
     }

@@ -13,6 +13,7 @@ mod panel;
 mod report;
 mod rows;
 mod strips;
+mod verdict;
 mod waits;
 mod work;
 

@@ -15,6 +15,7 @@ use super::live::{Live, Said};
 use super::order::{Order, Reply};
 use super::report::report;
 use super::rows::{COUNTS, Row, Step, Way, plan};
+use super::verdict::verdict;
 use super::waits;
 use crate::threads::job::{Job, Kind, Size};
 use lab_kit::web::browser::now_ms;
@@ -398,7 +399,7 @@ impl Panel {
     fn said(&self, ground: &PanelContext) -> Said {
         let kind = self.job.kind;
         match &self.phase {
-            Phase::Idle if !self.rows.is_empty() => Said::Done,
+            Phase::Idle if !self.rows.is_empty() => Said::Done(verdict(&self.rows, kind)),
             Phase::Idle if kind == Kind::Waits => Said::IdleWaits(ground.has_companion),
             Phase::Idle => Said::Idle,
             Phase::Hiring(_) => Said::Hiring(self.most),

@@ -2,7 +2,7 @@
 
 use kernel::Tone;
 use kernel::decimal::fixed;
-use lab_kit::measure::numbers::{percentage, precise_percentage};
+use lab_kit::measure::numbers::{counted, percentage, precise_percentage};
 use widgets::plot::{Axis, Layer, Plot, Point as Mark, Shape};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -83,7 +83,7 @@ fn line(rows: &[Row], row: &Row, serial: Option<f64>) -> Tag {
     let is_frozen = is_freeze(row.freeze_ms);
     let (class, sign) = if is_frozen { ("tone-lost", "✕ ") } else { ("tone-ok", "✓ ") };
     let frozen = [sign, &fixed(row.freeze_ms, 0), " ms"].concat();
-    let missed = (row.missed > 0).then(|| [" (", &row.missed.to_string(), " frames)"].concat());
+    let missed = (row.missed > 0).then(|| [" (", &counted(row.missed, "frame"), ")"].concat());
     tag!(tr)
         .key(row.count)
         .child(tag!(th, scope: "row").text(row.count))

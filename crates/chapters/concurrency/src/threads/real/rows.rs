@@ -1,5 +1,7 @@
 //! What was measured, row by row.
 
+use lab_kit::measure::numbers::counted;
+
 use crate::threads::job::Kind;
 use crate::threads::timing::{self, Point};
 
@@ -42,12 +44,15 @@ pub type Step = (Way, u32);
 pub const COUNTS: [u32; 6] = [1, 2, 3, 4, 6, 8];
 
 impl Way {
-    /// In a word.
-    pub fn word(self) -> &'static str {
-        match self {
-            Way::Page => "page",
-            Way::Shared => "memory",
-            Way::Copies => "copies",
+    /// The name of its bar, where so many do the job.
+    pub fn label(self, count: u32, kind: Kind) -> String {
+        let workers = counted(count, "worker");
+        match (self, kind) {
+            (Way::Page, _) if count == 1 => "1 thread".to_owned(),
+            (Way::Page, _) => format!("1 thread, async I/O × {count}"),
+            (Way::Shared, _) => workers + ", shared memory",
+            (Way::Copies, Kind::Waits) => workers + ", blocking I/O",
+            (Way::Copies, _) => workers + ", message passing",
         }
     }
 
@@ -98,10 +103,10 @@ pub fn agree(rows: &[Row]) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use super::*;
 
-    fn row(way: Way, count: u32, wall_ms: f64) -> Row {
+    pub fn row(way: Way, count: u32, wall_ms: f64) -> Row {
         Row {
             way,
             count,
@@ -135,5 +140,12 @@ mod tests {
         assert!(agree(&rows));
         let other = Row { result: 8, ..rows[1].clone() };
         assert!(!agree(&[rows[0].clone(), other]));
+    }
+
+    #[test]
+    fn a_bar_names_who_worked_and_how() {
+        assert_eq!(Way::Page.label(1, Kind::Primes), "1 thread");
+        assert_eq!(Way::Shared.label(1, Kind::Primes), "1 worker, shared memory");
+        assert_eq!(Way::Copies.label(2, Kind::Primes), "2 workers, message passing");
     }
 }

@@ -5,18 +5,19 @@ use widgets::tag;
 use widgets::tag::Tag;
 
 use super::rows::Row;
+use crate::threads::job::Kind;
 
 /// The height of a line, in pixels.
 const LINE: f64 = 20.0;
 /// Where the bars begin, and the space behind them for the time.
-const LABEL: f64 = 76.0;
+const LABEL: f64 = 176.0;
 const TIME: f64 = 68.0;
 /// The bars grow no longer.
 const WIDTH_MAX: u32 = 560;
 
 /// Draws them. The table has the same numbers, so a reader of the screen needs none of this.
-pub fn strips(rows: &[Row], width: u32) -> Tag {
-    let width = f64::from(width.clamp(240, WIDTH_MAX));
+pub fn strips(rows: &[Row], kind: Kind, width: u32) -> Tag {
+    let width = f64::from(width.clamp(280, WIDTH_MAX));
     let longest = rows.iter().map(|row| row.wall_ms).fold(1.0, f64::max);
     let scale = (width - LABEL - TIME) / longest;
     let line = |(nth, row): (usize, &Row)| {
@@ -29,7 +30,7 @@ pub fn strips(rows: &[Row], width: u32) -> Tag {
         let frozen = |&(from_ms, for_ms): &(f64, f64)| {
             bar("frozen", from_ms, for_ms.min((row.wall_ms - from_ms).max(0.0)), 14.0)
         };
-        let label = [row.way.word(), " ", &row.count.to_string()].concat();
+        let label = row.way.label(row.count, kind);
         let time = [&fixed(row.wall_ms, 0), " ms"].concat();
         let end = LABEL + row.wall_ms * scale + 8.0;
         tag!(g)

@@ -23,11 +23,11 @@ pub fn address(job: Job, part: u32) -> String {
 pub fn answered(status: u16) -> Result<(), String> {
     match status {
         200 => Ok(()),
-        0 => Err("the companion does not answer any more".to_owned()),
+        0 => Err("the server does not answer any more".to_owned()),
         503 => {
-            Err("too many requests wait at the companion already (503): try again later".to_owned())
+            Err("too many requests wait at the server already (503): try again later".to_owned())
         }
-        _ => Err(["the companion answers with status ", &status.to_string()].concat()),
+        _ => Err(["the server answers with status ", &status.to_string()].concat()),
     }
 }
 
