@@ -46,7 +46,7 @@ test("a page asks the edge, changes what stands behind it, and sees what that do
   await panel(page).getByText("A new version is published").waitFor();
   assert.match(await ask(page, PANEL), /^✕ old version/);
   assert.equal(await picture.getAttribute("src"), first);
-  await panel(page).locator(".real-figure").getByText("Raj gets the old version").waitFor();
+  await panel(page).locator(".real-figure").getByText("you get the old version").waitFor();
   await purge(page);
   assert.match(await ask(page, PANEL), /^○ miss/);
   assert.notEqual(await picture.getAttribute("src"), first);
@@ -58,6 +58,27 @@ test("a page asks the edge, changes what stands behind it, and sees what that do
   await panel(page).getByText(/GET \/pictures\/hills-\d+\.svg · 200 · pass/).first().waitFor();
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("the fetched picture is on the first screen, and neither an error nor a lost request shows a file", async () => {
+  const { page, close } = await newTab({ viewport: { width: 1280, height: 800 } });
+  await openPanel(page);
+  const [picture, map] = [panel(page).locator(".cdn-picture img"), panel(page).locator(".real-figure svg").first()];
+  await ask(page, PANEL);
+  await picture.evaluate((image) => image.decode());
+  assert.ok(await picture.evaluate((image) => image.getBoundingClientRect().bottom + scrollY <= innerHeight));
+
+  await page.route("**/edge/fetch?*", (route) => route.abort(), { times: 1 });
+  await button(page, "Fetch").click();
+  await map.getByText("nothing", { exact: true }).waitFor();
+  assert.equal(await picture.count(), 0);
+
+  await panel(page).getByLabel("Path").fill("/index.html");
+  await ask(page, PANEL);
+  await map.getByText("no file", { exact: true }).waitFor();
+  await map.getByText("404", { exact: true }).first().waitFor();
+  assert.equal(await map.getByText("file", { exact: true }).count(), 0);
   await close();
 });
 
@@ -114,7 +135,7 @@ test("the panel shows the header that decided, and why the origin gave no respon
     await button(page, "Fetch").click();
     for (const text of texts) await panel(page).getByText(text).first().waitFor();
   };
-  await shows("the companion did not answer in time");
+  await shows("the server did not answer in time");
   fetched = { fields: [["cache-control", "max-age=0"], ["cdn-cache-control", "max-age=600"], ["cache-status", "edge; hit; ttl=9"]] };
   await shows("CDN-Cache-Control: max-age=600", "The edge may serve a copy for 600 s.", "The edge follows CDN-Cache-Control instead.");
   fetched = { status: 502, text: "the origin’s certificate has expired\n", fields: [["cache-status", "edge; fwd=uri-miss; detail=no-answer"]] };

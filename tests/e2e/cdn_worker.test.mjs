@@ -201,7 +201,7 @@ test("it has started when it answers its folder, or says why it has not", async 
     /edge-worker/.test(path) ? program() : true,
   );
   await openCaches(page, host.url, PANEL);
-  await panel(page).getByText("because no companion runs").waitFor();
+  await panel(page).getByText("because no Faultline server runs").waitFor();
   await button(page, "Fetch").click();
   await panel(page).getByText("The edge did not start: its program").waitFor();
   program = () => new Promise((resolve) => setTimeout(resolve, 1000, true));

@@ -13,7 +13,7 @@ use crate::cdn::view::observed;
 
 /// So many answers are shown.
 const SHOWN_MAX: usize = 6;
-const NOTE: &str = "Raj is this page. Versions and times are real, and the places on the map are not. The demo origin \
+const NOTE: &str = "Versions and times are real, and the places on the map are not. The demo origin \
     answers late on purpose, to simulate distance.";
 
 /// What was done last, or why not.
@@ -57,6 +57,11 @@ impl Answer {
         let named = self.fields.iter().filter(|field| field.0.eq_ignore_ascii_case(name));
         let values: Vec<&str> = named.map(|field| &*field.1).collect();
         (!values.is_empty()).then(|| values.join(", "))
+    }
+
+    /// Whether it holds or confirms what was asked for. An error or a redirect does not.
+    pub fn has_file(&self) -> bool {
+        matches!(self.status, 200..300 | 304)
     }
 
     /// The field `Cache-Status` (RFC 9211).
@@ -121,12 +126,14 @@ impl Answers {
 
     /// Draws the last answer, where it was a picture.
     pub fn picture(&self) -> Tag {
-        let picture =
-            self.latest.last().and_then(|(answer, _)| answer.picture.as_ref()).map(|svg| {
-                let svg = quoted(svg).replace('+', "%20");
-                let source = ["data:image/svg+xml,", &svg].concat();
-                tag!(img, src: source, alt: "The picture as it came")
-            });
+        let received = self.latest().filter(|answer| answer.has_file() && !self.known.is_lost());
+        let picture = received.and_then(|answer| answer.picture.as_ref()).map(|svg| {
+            let svg = quoted(svg).replace('+', "%20");
+            let source = ["data:image/svg+xml,", &svg].concat();
+            tag!(figure)
+                .child(tag!(figcaption, class: "soft").text("The picture that you received"))
+                .child(tag!(img, src: source, alt: "The picture as it came"))
+        });
         tag!(div, class: "cdn-picture").maybe(picture)
     }
 }

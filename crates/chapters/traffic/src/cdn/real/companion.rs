@@ -69,22 +69,24 @@ fn ask<T: DeserializeOwned + 'static>(
     token: &str,
     on: Callback<Result<T, String>>,
 ) {
-    let lost = "the companion does not answer".to_owned();
+    let lost = "the server does not answer".to_owned();
     let Ok(request) = XmlHttpRequest::new() else { return on.emit(Err(lost)) };
     let answered = request.clone();
     let hear = Closure::once_into_js(move || {
         let text = answered.response_text().ok().flatten().unwrap_or_default();
         let read = match answered.status() {
-            Ok(200) => serde_json::from_str(&text)
-                .map_err(|_| "the companion is another one than this page’s".to_owned()),
+            Ok(200) => serde_json::from_str(&text).map_err(|_| {
+                "the server’s response cannot be read: its version may differ from this page’s"
+                    .to_owned()
+            }),
             // A proxy before the companion answers with a page of its own, or with nothing.
             Ok(status @ 1..) if text.trim().is_empty() || text.starts_with('<') => {
                 let is_late = matches!(status, 408 | 504);
                 let what = if is_late { "did not answer in time" } else { "gave no answer" };
-                Err(format!("the companion {what} (status {status})"))
+                Err(format!("the server {what} (status {status})"))
             }
             Ok(1..) => Err(text.trim_end().to_owned()),
-            _ => Err("the companion does not answer".to_owned()),
+            _ => Err("the server does not answer".to_owned()),
         };
         on.emit(read);
     });

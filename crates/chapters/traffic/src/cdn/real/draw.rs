@@ -29,13 +29,19 @@ pub fn panel(panel: &Panel, ground: &PanelContext, on: &Callback<Input>) -> Html
         ));
     let places = [
         if is_demo { "demo" } else { "your own" },
-        if panel.uses_worker { "this browser" } else { "companion" },
+        if panel.uses_worker { "this browser" } else { "the server" },
     ];
     let head = tag!(div, class: "cdn-head")
         .child(tag!(h2, id: "cdn-edge-title").text("A real caching proxy"))
         .child(tag!(p, class: "soft").text(whereabouts(panel, ground)));
     let screen = tag!(div, class: "cdn-screen")
-        .child(tag!(div, class: "cdn-column").child(head).child(form(panel, on)).child(folds))
+        .child(
+            tag!(div, class: "cdn-column")
+                .child(head)
+                .child(form(panel, on))
+                .child(panel.answers.picture())
+                .child(folds),
+        )
         .child(
             tag!(div, class: "cdn-result")
                 .child(panel.answers.headline(&panel.done))
@@ -45,7 +51,7 @@ pub fn panel(panel: &Panel, ground: &PanelContext, on: &Callback<Input>) -> Html
     tag!(section, class: "cdn-edge", "aria-labelledby": "cdn-edge-title",
         "data-edge": if panel.uses_worker { "worker" } else { "companion" })
     .child(screen)
-    .child(tag!(div, class: "cdn-desk").child(panel.answers.draw()).child(panel.answers.picture()))
+    .child(panel.answers.draw())
     .into()
 }
 
@@ -54,13 +60,13 @@ fn whereabouts(panel: &Panel, ground: &PanelContext) -> String {
     match (panel.companion(), &panel.about) {
         (Some(About { address, origin, .. }), _) => {
             let origin = origin.as_deref().unwrap_or("a demo origin");
-            format!("The companion runs it at {address}, in front of {origin}.")
+            format!("The server runs it at {address}, in front of {origin}.")
         }
         (None, about) => {
             let why = match about {
                 Some(_) => "",
-                None if ground.has_companion => ", because the companion runs without --edge",
-                None => ", because no companion runs",
+                None if ground.has_companion => ", because the server runs without --edge",
+                None => ", because no Faultline server runs",
             };
             format!("It is a service worker in this browser, with a demo origin{why}.")
         }
@@ -97,7 +103,7 @@ fn form(panel: &Panel, on: &Callback<Input>) -> Tag {
     let token = panel.companion().filter(|about| !about.is_trusted).map(|_| {
         let field = tag!(input, "type": "password", autocomplete: "off");
         let field = field.value(panel.token.clone().into());
-        entry("Token for these, from the companion’s log or --edge-token", field, on, Input::Token)
+        entry("Token for these, from the server’s log or --edge-token", field, on, Input::Token)
     });
     let is_demo = panel.own_origin().is_none();
     let changes = tag!(div, class: "row cdn-changes")
@@ -187,7 +193,7 @@ fn in_browser(panel: &Panel, on: &Callback<Input>) -> Tag {
             .child(button("Remove the edge", Input::RemoveWorker, on))
             .child(tag!(a, href: href, target: "_blank").text("Open it in a tab of its own"))
     });
-    let companion = || button("Use the companion’s edge instead", Input::UseWorker(false), on);
+    let companion = || button("Use the server’s edge instead", Input::UseWorker(false), on);
     tag!(div)
         .child(tag!(p).text(about))
         .child(checkbox(

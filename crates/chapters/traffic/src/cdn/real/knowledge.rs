@@ -6,7 +6,7 @@ use lab_kit::measure::numbers::measured_duration;
 use super::answers::Answer;
 use super::told::{Outcome, Told};
 use crate::cdn::message::{How, Version};
-use crate::cdn::view::observed::{Observed, READER, Shelf, UNKNOWN};
+use crate::cdn::view::observed::{Instead, Observed, READER, Shelf, UNKNOWN};
 use crate::cdn::view::shown::{self, Content, Flaw};
 
 /// So many answers are remembered for the picture.
@@ -28,7 +28,11 @@ pub struct Knowledge {
     path: String,
     /// What the edge held of it, and when, in milliseconds.
     shelf: Option<(Shelf, f64)>,
+    /// Whether the origin is known to have a file at that path.
+    has_file: bool,
     answers: Vec<shown::Answer>,
+    /// What the latest request got instead of a file.
+    instead: Option<Instead>,
     /// The latest answer in a sentence, unless something has happened since.
     sentence: Option<String>,
     /// Whether a request is open.
@@ -39,9 +43,17 @@ impl Knowledge {
     /// Learns from an answer. Returns whether it is older than the origin's version.
     pub fn learn(&mut self, answer: &Answer, now_ms: f64) -> bool {
         self.turn_to(answer.address.split('?').next().unwrap_or_default());
-        self.note(answer.version);
         let cache_status = answer.cache_status();
-        let (told, newest) = (Told::of(&cache_status), self.newest());
+        let told = Told::of(&cache_status);
+        let version = answer.version.filter(|_| answer.has_file());
+        self.note(version);
+        self.instead = (!answer.has_file()).then_some(Instead::Status(answer.status));
+        self.has_file |= answer.has_file();
+        // A cached 404 says nothing about what the origin has now.
+        if self.instead.is_some_and(Instead::is_not_found) && !told.is_hit() {
+            self.has_file = false;
+            self.newest.retain(|(path, _)| *path != self.path);
+        }
         let how = match told.outcome() {
             Outcome::Hit => Some(How::Hit),
             Outcome::Stale => Some(How::Stale),
@@ -49,8 +61,8 @@ impl Knowledge {
             Outcome::Miss if answer.status < 500 => Some(How::Miss),
             Outcome::Miss | Outcome::Failed => None,
         };
-        let old = answer.version.zip(newest).filter(|(got, newest)| got < newest);
-        let content = self.content(answer.version.unwrap_or(UNKNOWN));
+        let old = version.zip(self.newest()).filter(|(got, newest)| got < newest);
+        let content = self.content(version.unwrap_or(UNKNOWN));
         let left_ms = told.left_s().or(answer.fresh_s).unwrap_or(0).max(0) * 1_000;
         let age_ms = answer
             .field("age")
@@ -60,10 +72,12 @@ impl Knowledge {
         let shelf = match how {
             None => Shelf::Bare("unknown"),
             Some(How::Stale) if told.is_hit() => Shelf::Bare("renews"),
+            _ if told.has_copy() && !answer.has_file() => Shelf::Status(answer.status),
             _ if told.has_copy() => Shelf::Copy(content, (left_ms, left_ms.saturating_add(age_ms))),
             _ => Shelf::Bare("no copy"),
         };
-        let flaw = if how.is_none() { Some(Flaw::Failed) } else { old.map(|_| Flaw::Outdated) };
+        let is_error = how.is_none() || answer.status >= 400;
+        let flaw = if is_error { Some(Flaw::Failed) } else { old.map(|_| Flaw::Outdated) };
         let took = Span::micros((answer.took_ms * 1e3) as u64);
         self.sentence = Some(match old {
             Some((got, newest)) => format!(
@@ -83,6 +97,16 @@ impl Knowledge {
         self.answers.drain(..self.answers.len().saturating_sub(REMEMBERED));
         (self.shelf, self.is_waiting) = (Some((shelf, now_ms)), false);
         old.is_some()
+    }
+
+    /// A request got no response at all.
+    pub fn lost(&mut self) {
+        (self.instead, self.sentence) = (Some(Instead::Nothing), None);
+    }
+
+    /// Whether the latest request got no response.
+    pub fn is_lost(&self) -> bool {
+        self.instead == Some(Instead::Nothing)
     }
 
     /// The origin has a new version of a path.
@@ -111,16 +135,16 @@ impl Knowledge {
             Some((bare, _)) => bare,
             None => Shelf::Bare("unknown"),
         };
-        let has_answered = self.answers.iter().any(|answer| answer.got.is_some());
         Observed {
-            summary: "The origin, the edge and this page, each with its version".to_owned(),
+            summary: "The origin, the edge and you, each with its version".to_owned(),
             places,
             original: self
                 .newest()
-                .or(has_answered.then_some(UNKNOWN))
+                .or(self.has_file.then_some(UNKNOWN))
                 .map(|version| self.content(version)),
             shelf,
             answers: self.answers.clone(),
+            instead: self.instead,
             is_fresh: self.sentence.is_some() && !self.is_waiting,
             is_waiting: self.is_waiting,
         }
@@ -159,6 +183,7 @@ impl Knowledge {
     fn turn_to(&mut self, path: &str) {
         if self.path != path {
             (self.path, self.shelf, self.answers) = (path.to_owned(), None, Vec::new());
+            (self.has_file, self.instead) = (false, None);
         }
     }
 
@@ -229,5 +254,30 @@ mod tests {
             (version("a version of it, version 12."), version("version 0")),
             (Some(11), None)
         );
+    }
+
+    #[test]
+    fn an_error_or_a_redirect_is_no_file_anywhere() {
+        for status in [301, 403, 404, 410, 500, 503] {
+            for cache_status in ["edge; fwd=uri-miss", "edge; fwd=uri-miss; stored", HIT] {
+                let mut known = Knowledge::default();
+                known.learn(&Answer { status, ..answer("/a", cache_status, Some(0)) }, 0.0);
+                let Observed { original, shelf, instead, .. } = known.observed(["", ""], 0.0);
+                assert_eq!((original, instead), (None, Some(Instead::Status(status))));
+                assert!(!matches!(shelf, Shelf::Copy(..)), "{status}, {cache_status}");
+            }
+        }
+    }
+
+    #[test]
+    fn only_a_404_takes_a_known_file_from_the_origin() {
+        let mut known = Knowledge::default();
+        known.learn(&answer("/a", HIT, Some(0)), 0.0);
+        known.lost();
+        assert_eq!(known.observed(["", ""], 0.0).instead, Some(Instead::Nothing));
+        for (status, original) in [(503, Some(known.content(0))), (404, None)] {
+            known.learn(&Answer { status, ..answer("/a", "edge; fwd=stale", None) }, 0.0);
+            assert_eq!(known.observed(["", ""], 0.0).original, original);
+        }
     }
 }

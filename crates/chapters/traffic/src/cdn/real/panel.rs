@@ -185,9 +185,11 @@ impl Component for Panel {
                 self.foresight.forget(now_ms() as i64);
                 self.done = Some(Ok("The edge is empty."));
             }
-            PanelMsg::Answered(.., Err(why))
-            | PanelMsg::Published(_, Err(why))
-            | PanelMsg::Purged(Err(why)) => self.fail(why),
+            PanelMsg::Answered(.., Err(why)) => {
+                self.answers.known.lost();
+                self.fail(why);
+            }
+            PanelMsg::Published(_, Err(why)) | PanelMsg::Purged(Err(why)) => self.fail(why),
             PanelMsg::Happened(happened) => {
                 let number = self.events.last().map_or(0, |(number, _)| number + 1);
                 self.events.drain(..self.events.len().saturating_sub(SHOWN_MAX - 1));

@@ -1,4 +1,4 @@
-//! The close-up of a real cache: what its answers have shown of the origin, the edge and Raj, who is the page.
+//! The close-up of a real cache: what its answers have shown of the origin, the edge and the user.
 
 use super::layout::Layout;
 use super::map::{self, Land};
@@ -11,12 +11,14 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::html;
 
-/// Who stands for the page.
+/// The visitor in whose place the user stands.
 pub const READER: Who = 3;
 /// The version of a thing that does not say which it is.
 pub const UNKNOWN: Version = Version::MAX;
 
-/// Raj’s edge.
+/// What that visitor is called.
+const YOU: &str = "You";
+/// That visitor’s edge.
 const SITE: SiteNo = 1;
 const EDGE: End = End::Site(SITE);
 
@@ -31,9 +33,27 @@ pub struct Observed {
     pub shelf: Shelf,
     /// The latest answers, the newest last.
     pub answers: Vec<Answer>,
+    /// What the latest request got instead of a file.
+    pub instead: Option<Instead>,
     /// Whether nothing has happened since the last answer.
     pub is_fresh: bool,
     pub is_waiting: bool,
+}
+
+/// What a request can get instead of a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Instead {
+    /// An error or a redirect.
+    Status(u16),
+    /// No response.
+    Nothing,
+}
+
+impl Instead {
+    /// Whether it says that there is no file at the path.
+    pub fn is_not_found(self) -> bool {
+        matches!(self, Instead::Status(404 | 410))
+    }
 }
 
 /// What the edge holds of the thing.
@@ -43,6 +63,8 @@ pub enum Shelf {
     Bare(&'static str),
     /// A copy, with what is left of its lifetime and all of that, in milliseconds.
     Copy(Content, (i64, i64)),
+    /// A stored error or redirect.
+    Status(u16),
 }
 
 pub fn draw(observed: &Observed, width: u32) -> Tag {
@@ -53,13 +75,19 @@ pub fn draw(observed: &Observed, width: u32) -> Tag {
     let latest = observed.answers.last().filter(|_| observed.is_fresh);
     let original = match observed.original {
         Some(content) => tile(content, layout.original(), Fill::Solid, false),
+        None if observed.instead.is_some_and(Instead::is_not_found) => {
+            bare("no file", layout.original())
+        }
         None => bare("unknown", layout.original()),
     };
     let answers = &observed.answers[observed.answers.len().saturating_sub(ANSWERS)..];
     let picture = (layout.canvas.svg(observed.summary.clone()))
         .child(html!(<Land map={layout.map()} />))
         .children([End::Origin, End::Person(READER)].map(link))
-        .child(tag!(g).maybe(latest.map(|answer| map::trace(&trace(*answer), &layout))))
+        .child(
+            tag!(g)
+                .maybe(latest.map(|answer| map::trace(&trace(*answer, observed.instead), &layout))),
+        )
         .child(icon(Icon::Server, at_origin, side * 1.1).fill(Fill::Solid))
         .child(parties::title(
             at_origin,
@@ -76,9 +104,9 @@ pub fn draw(observed: &Observed, width: u32) -> Tag {
             &layout,
         ))
         .child(shelf(observed, layout.tiles(SITE)[0]))
-        .child(parties::person(READER, &layout))
+        .child(parties::person(READER, YOU, &layout))
         .child(tag!(g).maybe(layout.screen(READER).and_then(|rect| screen(observed, rect))))
-        .child(waits::answers(answers, &|_| false, &layout));
+        .child(waits::answers(answers, &|_| false, |_| YOU, &layout));
     tag!(div, class: "cdn").child(picture)
 }
 
@@ -87,6 +115,11 @@ fn tile(content: Content, rect: Rect, fill: Fill, is_wrong: bool) -> Tag {
         UNKNOWN => Tile::new("file").colour(Colour::Owner(0)).fill(fill).draw(rect),
         _ => copies::tile(content, rect, fill, is_wrong),
     }
+}
+
+fn status(code: u16, rect: Rect) -> Tag {
+    let colour = if code >= 400 { Colour::Lost } else { Colour::Soft };
+    Tile::new(code.to_string()).colour(colour).fill(Fill::Outline).draw(rect)
 }
 
 fn bare(words: &'static str, rect: Rect) -> Tag {
@@ -98,6 +131,7 @@ fn bare(words: &'static str, rect: Rect) -> Tag {
 fn shelf(observed: &Observed, rect: Rect) -> Tag {
     match observed.shelf {
         Shelf::Bare(why) => bare(why, rect),
+        Shelf::Status(code) => status(code, rect),
         Shelf::Copy(content, lifetime) => {
             let is_old =
                 observed.original.is_some_and(|original| content.version < original.version);
@@ -113,6 +147,11 @@ fn screen(observed: &Observed, rect: Rect) -> Option<Tag> {
     if observed.is_waiting {
         return Some(bare("waits", rect));
     }
+    match observed.instead {
+        Some(Instead::Status(code)) => return Some(status(code, rect)),
+        Some(Instead::Nothing) => return Some(bare("nothing", rect)),
+        None => {}
+    }
     let answer = *observed.answers.last()?;
     let Some((content, _)) = answer.got else { return Some(bare("error", rect)) };
     if !observed.is_fresh {
@@ -123,14 +162,15 @@ fn screen(observed: &Observed, rect: Rect) -> Option<Tag> {
 }
 
 /// The path that an answer took.
-fn trace(answer: Answer) -> Trace {
+fn trace(answer: Answer, instead: Option<Instead>) -> Trace {
     let how = answer.got.map(|(_, how)| how);
     let words = match how {
-        _ if answer.flaw == Some(Flaw::Outdated) => "Raj gets the old version",
+        _ if answer.flaw == Some(Flaw::Outdated) => "you get the old version",
         None => "the edge sends an error",
         Some(How::Hit) => "hit: the origin is not asked",
         Some(How::Stale) => "hit on a stale copy",
         Some(How::Revalidated) => "stale: revalidated at origin",
+        Some(How::Miss | How::Collapsed) if instead.is_some() => "miss: the origin sends no file",
         Some(How::Miss | How::Collapsed) => "miss: fetched from the origin",
     };
     let mut legs = vec![(EDGE, End::Person(READER))];

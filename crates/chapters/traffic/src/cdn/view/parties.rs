@@ -125,7 +125,7 @@ fn visitor(visitor: &Visitor, is_served: bool, layout: &Layout, pick: &Pick) -> 
     let (at, group) = (layout.end(End::Person(who)), tag!(g, class: "people"));
     let group = if layout.is_close_up {
         group
-            .child(person(who, layout))
+            .child(person(who, telling::person(who), layout))
             .maybe(layout.screen(who).map(|rect| screen(visitor, is_served, rect, layout)))
     } else {
         let one = |right: f64| icon(Icon::Client, at.moved(right * side, 0.0), side * 0.62);
@@ -140,10 +140,10 @@ fn visitor(visitor: &Visitor, is_served: bool, layout: &Layout, pick: &Pick) -> 
 }
 
 /// A person of a close-up, above their name.
-pub fn person(who: Who, layout: &Layout) -> Tag {
+pub fn person(who: Who, name: &'static str, layout: &Layout) -> Tag {
     let (at, side) = (layout.end(End::Person(who)), layout.side());
     let (colour, size) = (signs::person(who), layout.canvas.pick(Size::Large, Size::Normal));
-    let name = label(at.moved(0.0, side * 0.4 + 11.0), telling::person(who)).size(size);
+    let name = label(at.moved(0.0, side * 0.4 + 11.0), name).size(size);
     tag!(g)
         .child(icon(Icon::Client, at, side * 0.8).colour(colour).fill(Fill::Solid))
         .child(name.bold().halo().colour(colour))

@@ -21,7 +21,7 @@ const SCALE: f64 = 300.0;
 /// Draws them.
 pub fn waits(shown: &Shown, layout: &Layout) -> Tag {
     match (layout.is_close_up, layout.canvas.is_wide) {
-        (true, _) => answers(&shown.answers, &|who| shown.is_served(who), layout),
+        (true, _) => answers(&shown.answers, &|who| shown.is_served(who), telling::person, layout),
         (false, true) => regions(shown),
         (false, false) => rows(shown, layout),
     }
@@ -36,7 +36,12 @@ fn heading(area: Rect, words: &'static str) -> Tag {
 }
 
 /// The latest answers of a close-up, one bar for each.
-pub fn answers(answers: &[Answer], is_served: &dyn Fn(Who) -> bool, layout: &Layout) -> Tag {
+pub fn answers(
+    answers: &[Answer],
+    is_served: &dyn Fn(Who) -> bool,
+    name: fn(Who) -> &'static str,
+    layout: &Layout,
+) -> Tag {
     let wide = Rect::new(14.0, 412.0, 672.0, 100.0);
     let area = layout.canvas.pick(wide, Rect::new(10.0, 344.0, 320.0, 72.0));
     let (names, values) = layout.canvas.pick((48.0, 190.0), (36.0, 150.0));
@@ -50,7 +55,7 @@ pub fn answers(answers: &[Answer], is_served: &dyn Fn(Who) -> bool, layout: &Lay
         let words = time.unwrap_or_default() + words;
         let is_new = nth + 1 == answers.len()
             || answer.took == answers[answers.len() - 1].took && is_served(answer.who);
-        let name = label(row.at(0.0, 0.5), telling::person(answer.who));
+        let name = label(row.at(0.0, 0.5), name(answer.who));
         tag!(g)
             .child(name.start().bold().colour(signs::person(answer.who)))
             .child(bar.draw(if is_new { Fill::Solid } else { Fill::Tint }.class(colour), 3.0))
