@@ -235,12 +235,26 @@ test("who is removed stays away after a reload", async () => {
   await close();
 });
 
+test("the keyboard goes to a person who is added, and back when that person is removed", async () => {
+  const { page, close } = await open(browser);
+  await sit(page, freshRoom());
+  const isWriting = (nth) => seat(page, nth).locator("textarea:focus").waitFor();
+  await button(page, "Add a second person").press("Enter");
+  await isWriting(1);
+  await button(page, "Add a person").press("Enter");
+  await isWriting(2);
+  await seat(page, 2).getByRole("button", { name: /^Remove/ }).press("Enter");
+  await isWriting(0);
+  assert.doesNotMatch(await panel(page).innerText(), /companion/i);
+  await close();
+});
+
 test("a link may name another companion, which is called when the person says so", async () => {
   const { page, complaints, close } = await open(browser);
   const [room, chat] = [freshRoom(), `${site.replace("http", "ws")}ws/chat`];
   await page.goto(`${address(site, room)}~${encodeURIComponent(chat)}`);
   await started(page);
-  await panel(page).getByText(/^The link names this companion/).waitFor();
+  await panel(page).getByText(/^The link names this server/).waitFor();
   assert.equal(await panel(page).getByLabel("Address of the chat").inputValue(), chat);
   assert.equal(await page.locator(".chat-seat").count(), 0);
   await button(panel(page), "Connect").click();

@@ -21,7 +21,7 @@ pub fn notice(address: &str, home: &Home) -> Option<Tag> {
     let command = ["faultline serve --allow-origin ", &home.origin].concat();
     let origin = tag!(p)
         .text(
-            "Any page on the web can open a WebSocket to any server. So the companion accepts only \
+            "Any page on the web can open a WebSocket to any server. So Faultline’s server accepts only \
              pages that it was told about. To accept this page, start it like this: ",
         )
         .child(tag!(code, class: "command").text(command.clone()))
@@ -37,14 +37,14 @@ fn permission(address: &str, home: &Home) -> Option<Tag> {
         return None;
     }
     let words = if home.is_secure {
-        "The companion runs on your own machine, and this page does not. Chrome, Edge, related \
+        "The server runs on your own machine, and this page does not. Chrome, Edge, related \
          browsers and newer versions of Firefox first ask whether this site may reach this device. \
          Nothing is sent before you allow it, and you can withdraw that in the site’s settings. \
          Safari does not allow it."
     } else {
-        "The companion runs on your own machine, and this page came from elsewhere without HTTPS. \
+        "The server runs on your own machine, and this page came from elsewhere without HTTPS. \
          Chrome, Edge and related browsers refuse such a connection without asking. Open this page \
-         over HTTPS, or open the page that the companion itself serves."
+         over HTTPS, or open the page that the server itself serves."
     };
     Some(tag!(p).text(words))
 }

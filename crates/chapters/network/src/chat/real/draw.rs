@@ -136,7 +136,7 @@ fn joined(talk: &Talk) -> (&'static str, String) {
 
 fn lost(seat: &Seat) -> String {
     if !seat.was_up {
-        return "✕ No connection. Perhaps no server listens there, or the companion does not accept \
+        return "✕ No connection. Perhaps no server listens there, or the server does not accept \
                 calls from this page."
             .to_owned();
     }

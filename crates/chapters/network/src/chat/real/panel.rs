@@ -18,13 +18,15 @@ use gloo::timers::callback::{Interval, Timeout};
 use lab_kit::web::browser::now_ms;
 use lab_kit::web::download;
 use lab_kit::web::real::{PanelContext, noted, screen};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
 const NOTE: &str = "The log is drawn as far as a member of this page has received it.";
-const INTRODUCTION: &str = "It runs the rules that the model checks. The companion is the server of this project: \
-                            “cargo run” starts it. A message is pending until it is stored. After a \
+const INTRODUCTION: &str = "It runs the rules that the model checks. “cargo run” starts \
+                            the server. A message is pending until it is stored. After a \
                             disconnect you receive what you missed, and nothing appears twice.";
 /// Where a companion keeps its rooms.
 const CHAT: &str = "ws/chat";
@@ -97,6 +99,8 @@ pub struct Panel {
     /// Why the room of the link cannot be opened.
     refusal: Option<OutOfBounds>,
     seats: Vec<u32>,
+    /// The seat that gets the focus, because the button that had it may be gone.
+    to_focus: Option<u32>,
     /// Whether the user's room has another member, on this page or elsewhere.
     has_company: bool,
     /// What each member knows of the room that it looks at, by its place.
@@ -128,6 +132,7 @@ impl Component for Panel {
             room: lobby(),
             refusal: None,
             seats: vec![0],
+            to_focus: None,
             has_company: false,
             observed: Default::default(),
             first_name: names::first(),
@@ -194,7 +199,10 @@ impl Component for Panel {
                 self.observed[slot] = Some(observed);
             }
             PanelMsg::Add => self.add(),
-            PanelMsg::Remove(slot) => self.seats.retain(|other| *other != slot),
+            PanelMsg::Remove(slot) => {
+                self.seats.retain(|other| *other != slot);
+                self.to_focus = Some(0);
+            }
             PanelMsg::Save => {
                 if let Some(text) = self.record.text(&self.room) {
                     download::save("chat-journal.txt", "text/plain", &text);
@@ -231,11 +239,11 @@ impl Component for Panel {
         let on_save = link.callback(|_| PanelMsg::Save);
         let waits = self.choice.is_none().then(|| {
             tag!(p, class: "soft", role: "status")
-                .text("◷ Looking for a companion at this page’s address.")
+                .text("◷ Looking for a server at this page’s address.")
         });
         let class = if ground.width >= 700 { "chat-seats" } else { "chat-seats narrow" };
         let members = self.members();
-        let server = if self.place == Some(Place::Tabs) { "One of the tabs" } else { "Companion" };
+        let server = if self.place == Some(Place::Tabs) { "One of the tabs" } else { "Server" };
         let picture = tag!(div, class: "chat-tiers")
             .child(tag!(div, class: class).children(seats).maybe(invitation))
             .child(noted(observed::draw(&members, server, ground.width).into(), NOTE));
@@ -248,6 +256,14 @@ impl Component for Panel {
             .child(screen(self.whereabouts(), tag!(p).text(answer(&members)), picture, controls))
             .child(verdict(self.judged.as_ref(), &self.record, on_save))
             .into()
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        let Some(slot) = self.to_focus.take() else { return };
+        let field = format!(".chat-seat[data-place='{slot}'] textarea");
+        if let Ok(Some(field)) = gloo::utils::document().query_selector(&field) {
+            let _ = field.unchecked_into::<HtmlElement>().focus();
+        }
     }
 }
 
@@ -262,7 +278,7 @@ impl Panel {
     /// What is real about this chat.
     fn whereabouts(&self) -> &'static str {
         match self.place {
-            Some(Place::Server(_)) => "A real chat: each person has a WebSocket to the companion.",
+            Some(Place::Server(_)) => "A real chat: each person has a WebSocket to the server.",
             Some(Place::Tabs) => "A real chat between this browser’s tabs, without a server.",
             None => "A real chat.",
         }
@@ -270,10 +286,10 @@ impl Panel {
 
     /// The choices of who keeps the rooms.
     fn choices(&self, ground: &PanelContext) -> Vec<(Choice, String)> {
-        let beside = ["the companion at ", address::server(&self.home.beside)].concat();
+        let beside = ["the server at ", address::server(&self.home.beside)].concat();
         let beside = ground.has_companion.then_some((Choice::Beside, beside));
         let tabs = (Choice::Tabs, "the tabs of this browser".to_owned());
-        let elsewhere = (Choice::Elsewhere, "another companion".to_owned());
+        let elsewhere = (Choice::Elsewhere, "another server".to_owned());
         beside.into_iter().chain([tabs, elsewhere]).collect()
     }
 
@@ -326,6 +342,7 @@ impl Panel {
         let free = (1..SEATS_MOST).find(|slot| !self.seats.contains(slot));
         self.seats.extend(free);
         self.seats.sort_unstable();
+        self.to_focus = free;
     }
 
     /// Judges what was recorded, once the room has been quiet. Returns whether there is anything
@@ -366,7 +383,7 @@ impl Panel {
                 "Or open this page in another tab of this browser. The tabs find each other by \
                  themselves."
             }
-            _ => "Or send the link to this room to somebody who can reach this companion.",
+            _ => "Or send the link to this room to somebody who can reach this server.",
         };
         let add = tag!(button, type: "button", class: "go")
             .clicked(ctx.link().callback(|_| PanelMsg::Add))

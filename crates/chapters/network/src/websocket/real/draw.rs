@@ -61,7 +61,7 @@ fn cost(panel: &Panel) -> String {
 fn how_to_start() -> Tag {
     let words = tag!(p)
         .text(
-            "No companion, the server of this project, serves this page. In the sources of \
+            "This page does not come from a Faultline server. In the sources of \
              Faultline, the command ",
         )
         .child(tag!(code, class: "command").text("cargo run"))

@@ -35,7 +35,7 @@ impl Panel {
                  another takes over. Messages stay in this browser.",
             ),
             _ if is_asked && linked.as_ref() == Some(&self.address) => Some(
-                "The link names this companion. Connect only if you trust the people who run it: \
+                "The link names this server. Connect only if you trust the people who run it: \
                  they can read every message there.",
             ),
             _ => None,
