@@ -227,3 +227,32 @@ test("a coordinator that restarts with an empty log has forgotten its decision",
   assert.equal(await says(page, "Coordinator"), "restarted: forgot its commit");
   await close();
 });
+
+// Runs in the page. Until the order is confirmed: the most messages with words in a frame, and those that overlapped.
+async function watchMessages() {
+  const overlaps = new Set();
+  let most = 0;
+  while (!document.querySelector(".ticket").textContent.includes("confirmed")) {
+    await new Promise(requestAnimationFrame);
+    const pills = [...document.querySelectorAll(".net .message .token rect")];
+    const boxes = pills.map((pill) => pill.getBoundingClientRect());
+    most = Math.max(most, pills.length);
+    boxes.forEach((a, nth) => {
+      if (boxes.slice(nth + 1).some((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)) {
+        overlaps.add(pills[nth].parentNode.textContent);
+      }
+    });
+  }
+  return { most, overlaps: [...overlaps] };
+}
+
+test("on a phone, no message of an order lies on another", async () => {
+  const { page, close } = await newTab({ viewport: PHONE, everyFrame: true });
+  await page.goto(site);
+  await page.getByRole("link", { name: "Place an order" }).click();
+  await page.getByRole("button", { name: "Order ramen" }).click();
+  const { most, overlaps } = await page.evaluate(watchMessages);
+  assert.ok(most >= 2);
+  assert.deepEqual(overlaps, []);
+  await close();
+});

@@ -182,7 +182,7 @@ fn lane(lane: &Lane, shop: &Shop, clock: &Clock<'_>, area: Rect, canvas: Canvas)
         tag!(g)
             .child(name.size(canvas.pick(Size::Normal, Size::Small)))
             .child(track(lane, node, clock, row.inset(0.0, (row.height - 36.0).max(0.0) / 2.0)))
-            .child(thing(service, at, side, colour, fill))
+            .child(thing((service, None), at, side, colour, fill))
             .maybe((colour == Colour::Lock).then(|| padlock(at, side)))
     };
     let corner = area.at(1.0, 0.0).moved(0.0, 14.0);

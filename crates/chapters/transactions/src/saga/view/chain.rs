@@ -9,13 +9,15 @@ use crate::saga::rules::{Mistake, Sagas};
 use crate::saga::telling::name_progress;
 use crate::shop::view::board::Remark;
 use crate::shop::view::{Shown, Source};
-use crate::shop::{Number, Outcome, Service};
+use crate::shop::{Number, Outcome, Row, Service};
 use widgets::diagram::Colour;
 
 /// One order at all services.
 pub(super) struct Chain {
     /// Its number; zero before the first.
     pub order: Number,
+    /// Its dish, where that is known.
+    pub dish: Option<Row>,
     /// What its customer was told.
     pub answer: Option<Outcome>,
     /// What the coordinator does next.
@@ -94,6 +96,7 @@ impl Chain {
         });
         Chain {
             order,
+            dish: logged.map(|saga| saga.order.dish).or_else(|| source.dish(order)),
             answer: source.answer(order),
             phase,
             logged: logged.map(|progress| name_progress(&model.protocol, progress)),

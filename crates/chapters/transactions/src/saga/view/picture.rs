@@ -116,7 +116,7 @@ pub(super) fn draw(chain: &Chain, shown: Shown, scene: &Scene) -> Html {
     let client = tag!(g, class: "client")
         .maybe(shown.servers.last().map(|customers| name(customers, above, 84.0)))
         .child(icon(Icon::Client, customer.centre(), customer.width))
-        .child(ticket(&shown, chain.order, chain.answer, layout.ticket));
+        .child(ticket(&shown, (chain.order, chain.dish), chain.answer, layout.ticket));
     let all = 0..chain.links.len();
     let has_room = |(_, node): &(u16, Node)| {
         *node == 1 && all.len() == 2 && shown.servers[1].shelves.len() == 1
@@ -187,7 +187,7 @@ fn service(chain: &Chain, shown: &Shown, layout: &Layout, nth: usize) -> Tag {
     // What the step has taken lies in its box.
     let taken = (is_roomy && chain.links[nth].step.is_done()).then(|| {
         let at = rect.at(0.0, 0.5).moved(29.0, 0.0);
-        things::thing(Service::ALL[nth], at, 40.0, Colour::Ok, Fill::Solid)
+        things::thing((Service::ALL[nth], chain.dish), at, 40.0, Colour::Ok, Fill::Solid)
     });
     let indent = if taken.is_some() { 48.0 } else { 0.0 };
     tag!(g, class: "server")

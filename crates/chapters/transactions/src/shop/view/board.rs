@@ -19,6 +19,8 @@ pub(crate) const PRE_COMMIT: Colour = Colour::Owner(2);
 pub(crate) struct Board {
     /// Its number; zero before the first.
     pub order: Number,
+    /// Its dish, where that is known.
+    pub dish: Option<Row>,
     /// What its customer was told.
     pub answer: Option<Outcome>,
     /// The names of the phases before the decision.
@@ -111,6 +113,14 @@ impl<P: Trade> Source<'_, P> {
         }))
     }
 
+    /// The dish of an order, while a recent fact names it.
+    pub(crate) fn dish(&self, order: Number) -> Option<Row> {
+        self.facts().find_map(|fact| match served(fact)? {
+            Served::Placed(it) | Served::Answered(it, _) if it.number == order => Some(it.dish),
+            _ => None,
+        })
+    }
+
     /// What the customer of an order was told.
     pub(crate) fn answer(&self, order: Number) -> Option<Outcome> {
         let told = self.facts().find_map(|fact| match served(fact)? {
@@ -175,7 +185,12 @@ impl Board {
                 part.end(outcome);
             }
         }
-        Board { answer: source.answer(order), is_split: split.is_some(), ..board }
+        Board {
+            dish: source.dish(order),
+            answer: source.answer(order),
+            is_split: split.is_some(),
+            ..board
+        }
     }
 
     fn following(shown: &Shown, order: Number, forced: &dyn Fn(Node) -> Vec<String>) -> Board {

@@ -5,7 +5,7 @@ use super::shown::{Server, Shown};
 use super::stage::standing;
 use super::things::thing;
 use crate::cluster::Power;
-use crate::shop::{Number, Outcome, Service};
+use crate::shop::{Number, Outcome, Row, Service};
 use lab_kit::view::stage::layout::Places;
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Icon, Label, Rect, Size, Symbol, icon, label};
@@ -53,7 +53,12 @@ pub(crate) fn remark(at: Place, (colour, words): &Remark, width: f64) -> Label {
 }
 
 /// A customer's order: a dish and a rider, and the answer.
-pub(crate) fn ticket(shown: &Shown, order: Number, answer: Option<Outcome>, rect: Rect) -> Tag {
+pub(crate) fn ticket(
+    shown: &Shown,
+    (order, dish): (Number, Option<Row>),
+    answer: Option<Outcome>,
+    rect: Rect,
+) -> Tag {
     let is_open = shown.open().any(|open| open == order);
     let (colour, fill, words) = match answer {
         Some(Outcome::Commit) => (Colour::Ok, Fill::Tint, "✓ confirmed"),
@@ -68,7 +73,7 @@ pub(crate) fn ticket(shown: &Shown, order: Number, answer: Option<Outcome>, rect
     let size = if rect.width > 130.0 { Size::Normal } else { Size::Small };
     let wanted = |service, nth: f64| {
         let at = rect.at(1.0, 0.3).moved(-nth * (side + 3.0), 0.0);
-        thing(service, at, side, Colour::Ink, Fill::Outline)
+        thing((service, dish), at, side, Colour::Ink, Fill::Outline)
     };
     let left = |down| rect.at(0.0, down).moved(8.0, 0.0);
     let name = label(left(0.32), format!("order {}", order.max(1)));

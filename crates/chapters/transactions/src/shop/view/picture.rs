@@ -38,6 +38,10 @@ pub(crate) fn draw(board: &Board, mut shown: Shown, scene: &Scene) -> Html {
         message.text = message.text.replace("done with", "locked:");
     }
     let layout = Layout::of(&shown, Canvas::of(scene.width));
+    // On a phone, messages to two services fit side by side only with few words.
+    for message in shown.messages.iter_mut().filter(|_| !layout.canvas.is_wide) {
+        message.text = message.text.replace(" order ", " #");
+    }
     let (servers, mut places) = (servers(board, &shown, &layout), layout.places(&shown));
     // Messages keep clear of what services say and think.
     let said = |(node, _): &(Node, Rect)| bubble(board, &shown, &layout, *node);
@@ -61,7 +65,7 @@ pub(super) fn servers(board: &Board, shown: &Shown, layout: &Layout) -> Tag {
         tag!(g, class: "client")
             .child(name(&shown.servers[node], above, canvas.pick(170.0, 130.0)))
             .child(icon(Icon::Client, place.centre(), place.width))
-            .child(ticket(shown, board.order, board.answer, layout.ticket))
+            .child(ticket(shown, (board.order, board.dish), board.answer, layout.ticket))
     });
     let column = |(node, column): &(Node, Rect)| service(board, shown, layout, *node, *column);
     let is_long = |wait: &Wait| {

@@ -60,5 +60,5 @@ fn unwritten(is_forced: bool) -> Tag {
 }
 
 fn ware(service: Service) -> Tag {
-    thing(service, MIDDLE, 20.0, Colour::Ink, Fill::Tint)
+    thing((service, None), MIDDLE, 20.0, Colour::Ink, Fill::Tint)
 }

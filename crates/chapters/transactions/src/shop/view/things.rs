@@ -1,7 +1,7 @@
 //! What services have: dishes, riders and the rest, free, locked or taken.
 
 use crate::cluster::{Node, Shelf};
-use crate::shop::{Row, Service};
+use crate::shop::{DISHES, Row, Service};
 use lab_kit::view::stage::draw::moved;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Size, label};
@@ -20,13 +20,30 @@ pub(crate) fn service(node: Node) -> Service {
     Service::ALL.get(usize::from(node).wrapping_sub(1)).copied().unwrap_or(Service::Payment)
 }
 
-/// The outline and the further lines of a service's thing, as the data of paths.
-fn paths(service: Service) -> (&'static str, &'static str) {
+/// The outline and the further lines of each of [`DISHES`].
+const DISH_PATHS: [(&str, &str); DISHES.len()] = [
+    (
+        "M-24-2h48q0 15-14 20v4h-20v-4q-14-5-14-20Z",
+        "M-11-8q-4-4 0-7t0-7M0-8q-4-4 0-7t0-7M11-8q-4-4 0-7t0-7",
+    ),
+    (
+        "M-14 20a19 25 0 0 1 38 0Z",
+        "M-14 20h-5q-5 0-5-6M-24 14q-2-7 3-9q-2-8 6-9q0-8 8-7q4-6 10-2q7-3 10 3q6 0 6 6M-15 9l-2-1M-10 0l-2-2M-2-6l-1-2",
+    ),
+    (
+        "M-17-12q17-8 34 0L0 23ZM-20-21q20-8 40 0l-2 5q-18-8-36 0ZM-6-10a3.5 3.5 0 0 0 0 7a3.5 3.5 0 0 0 0-7Z\
+         M6-9a3 3 0 0 0 0 6a3 3 0 0 0 0-6ZM0 2a3 3 0 0 0 0 6a3 3 0 0 0 0-6Z",
+        "",
+    ),
+    ("M-18-3h36v17q0 8-8 8h-20q-8 0-8-8Z", "M-18 3h-6M18 3h6M5-3L15-22M-8-9q-4-4 0-7t0-7"),
+];
+
+/// The outline and the further lines of a service's thing, as the data of paths. Only dishes differ by
+/// their row. One that is not known is a covered plate.
+fn paths(service: Service, row: Option<Row>) -> (&'static str, &'static str) {
     match service {
-        Service::Inventory => (
-            "M-24-2h48q0 15-14 20v4h-20v-4q-14-5-14-20Z",
-            "M-11-8q-4-4 0-7t0-7M0-8q-4-4 0-7t0-7M11-8q-4-4 0-7t0-7",
-        ),
+        Service::Inventory => (row.and_then(|row| DISH_PATHS.get(usize::from(row)).copied()))
+            .unwrap_or(("M-21 13a21 21 0 0 1 42 0ZM-24 16h48v4h-48Z", "M0-8v-5M-4-13h8")),
         Service::Delivery => (
             "M-15 4a9 9 0 0 1 0 18a9 9 0 0 1 0-18ZM15 4a9 9 0 0 1 0 18a9 9 0 0 1 0-18Z\
              M6-23a4.5 4.5 0 0 1 0 9a4.5 4.5 0 0 1 0-9ZM-19-17h13v13h-13Z",
@@ -42,9 +59,15 @@ fn scaled(at: Place, scale: f64) -> String {
     [&moved(at.x, at.y), "scale(", &length(scale), ")"].concat()
 }
 
-/// The thing of a service, in a square of a side.
-pub(crate) fn thing(service: Service, at: Place, side: f64, colour: Colour, fill: Fill) -> Tag {
-    let (outline, lines) = paths(service);
+/// A thing of a service, of a row where that is known, in a square of a side.
+pub(crate) fn thing(
+    (service, row): (Service, Option<Row>),
+    at: Place,
+    side: f64,
+    colour: Colour,
+    fill: Fill,
+) -> Tag {
+    let (outline, lines) = paths(service, row);
     let shape = tag!(g, class: fill.class(colour))
         .child(tag!(path, d: outline))
         .child(tag!(path, class: "strokes", d: lines));
@@ -84,7 +107,12 @@ fn look(shelf: &Shelf, is_taken: bool, is_missed: bool) -> (Colour, Fill, String
 }
 
 /// A thing with its name and how it stands: beside it where the cell is wide, or else below it.
-fn ware(service: Service, name: String, look: (Colour, Fill, String), cell: Rect) -> Tag {
+fn ware(
+    which: (Service, Option<Row>),
+    name: String,
+    look: (Colour, Fill, String),
+    cell: Rect,
+) -> Tag {
     let (colour, fill, words) = look;
     let size = if cell.width >= 76.0 { Size::Normal } else { Size::Small };
     let (at, side, name, words) = if cell.width >= 130.0 {
@@ -102,7 +130,7 @@ fn ware(service: Service, name: String, look: (Colour, Fill, String), cell: Rect
         (cell.at(0.5, 0.0).moved(0.0, high - side / 2.0), side, name, label(foot, words))
     };
     tag!(g, class: "ware")
-        .child(thing(service, at, side, colour, fill))
+        .child(thing(which, at, side, colour, fill))
         .maybe((colour == Colour::Lock).then(|| padlock(at, side)))
         .maybe(name.map(|name| name.size(size).colour(Colour::Soft)))
         .child(words.size(size).bold().colour(colour))
@@ -127,13 +155,31 @@ pub(crate) fn shelf(service: Service, shelves: &[Shelf], marks: Marks, rect: Rec
     let one = |(nth, row): (usize, &usize)| {
         let shelf = &shelves[*row];
         let look = look(shelf, is_taken(*row), marks.is_missed && nth == 0);
-        ware(service, shelf.name.replace("receipt book", "book"), look, all.column(nth, count, 0.0))
+        ware(
+            (service, Some(*row as Row)),
+            shelf.name.replace("receipt book", "book"),
+            look,
+            all.column(nth, count, 0.0),
+        )
     };
     let none = (Colour::Soft, Fill::Dashed, "none free".to_owned());
     let hidden = shelves.len() - rows.len();
     let more = label(all.at(1.0, 0.0).moved(0.0, 4.0), format!("+{hidden}")).note().end();
     tag!(g, class: "shelf")
         .children(rows.iter().enumerate().map(one))
-        .maybe(rows.is_empty().then(|| ware(service, service.unit().to_owned(), none, all)))
+        .maybe(rows.is_empty().then(|| ware((service, None), service.unit().to_owned(), none, all)))
         .maybe((hidden > 0).then_some(more))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_dish_has_an_icon_of_its_own() {
+        let rows = (0..DISHES.len() as Row).map(Some).chain([None]);
+        let outlines: std::collections::BTreeSet<_> =
+            rows.map(|row| paths(Service::Inventory, row).0).collect();
+        assert_eq!(outlines.len(), DISHES.len() + 1);
+    }
 }
