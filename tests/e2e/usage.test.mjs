@@ -85,6 +85,7 @@ const SCENARIOS = {
     for (const result of ["At the start", "50 removed", "50 added", "5.1 %", "95.3 %"]) {
       await see(result);
     }
+    await see("100", ".y-axis");
   },
 
   async "two people talk in a real room"({ page, follow, press, see, inSight }) {
@@ -105,7 +106,7 @@ const SCENARIOS = {
 
   async "the real proxy has a miss, then a hit"({ follow, press, see }) {
     await follow("Fetch a page");
-    await see("The companion runs it", ".cdn-edge");
+    await see("The server runs it", ".cdn-edge");
     await press("Fetch");
     await see(/^A miss took/, ".cdn-edge");
     await see(/^Cache-Status: .*fwd=uri-miss/, ".cdn-headers");

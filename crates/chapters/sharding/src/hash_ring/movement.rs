@@ -141,23 +141,50 @@ impl Movement {
     /// One sentence: who came or went, what moved, and what was to be expected.
     #[must_use]
     pub fn say(&self) -> String {
-        let verb = match self.cause() {
-            Cause::Joined => "joined",
-            Cause::Left => "left",
-            Cause::Reweighted => "got another weight",
-        };
-        let who = match self.shards() {
-            COUNTED_FROM.. => format!("{} shards", words::count(self.shards())),
-            _ => words::list(&self.names()),
-        };
+        if self.shards() >= COUNTED_FROM {
+            return self.plainly();
+        }
+        // The golden trace has this form.
         format!(
-            "{who} {verb}: {} of {} keys moved ({}; {} had to, expected {})",
+            "{}: {} of {} keys moved ({}; {} had to, expected {})",
+            self.event(),
             words::count(self.moved),
             words::count(self.keys),
             words::percent(self.moved, self.keys),
             words::percent(self.had_to, self.keys),
             words::percent(self.expected.0, self.expected.1),
         )
+    }
+
+    /// Who came or went, and what moved.
+    pub(super) fn plainly(&self) -> String {
+        format!("{}: {}", self.event(), self.outcome())
+    }
+
+    /// “507 of 10,000 keys moved (5.07 %), none of them needlessly”.
+    pub(super) fn outcome(&self) -> String {
+        let needless = match self.moved.saturating_sub(self.had_to) {
+            0 => "none".to_owned(),
+            keys => words::count(keys),
+        };
+        format!(
+            "{} of {} moved ({}), {needless} of them needlessly",
+            words::count(self.moved),
+            words::things(self.keys, "key", "keys"),
+            words::percent(self.moved, self.keys),
+        )
+    }
+
+    fn event(&self) -> String {
+        let verb = match self.cause() {
+            Cause::Joined => "joined",
+            Cause::Left => "left",
+            Cause::Reweighted => "got another weight",
+        };
+        match self.shards() {
+            COUNTED_FROM.. => format!("{} shards {verb}", words::count(self.shards())),
+            _ => format!("{} {verb}", words::list(&self.names())),
+        }
     }
 }
 

@@ -57,10 +57,8 @@ fn moved(scenery: &Scenery, width: u32) -> Tag {
         meter.draw()
     };
     let what = format!(
-        " {} of {} keys moved, and {} had to. On average {} have to (the mark).",
-        words::count(movement.moved),
-        words::count(movement.keys),
-        words::count(movement.had_to),
+        " {}. The mark shows the expected share, {}.",
+        movement.outcome(),
         words::percent(movement.expected.0, movement.expected.1),
     );
     let modulo = (kind != Kind::Modulo).then(|| meter("modulo", movement.modulo_moved, true));

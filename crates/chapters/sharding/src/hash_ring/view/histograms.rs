@@ -38,7 +38,8 @@ pub fn draw(still: &Still) -> Tag {
         let (y, height) = canvas.pick(wide, narrow);
         Rect { y, height, ..area }
     };
-    let plots = band((92.0, 284.0), (74.0, 220.0));
+    let (all, gutter) = (band((92.0, 284.0), (74.0, 220.0)), canvas.pick(36.0, 26.0));
+    let plots = Rect { x: all.x + gutter, width: all.width - gutter, ..all };
     let keys_per_bin = columns.iter().map(|it| it.load.spread.max).max().unwrap_or(0) / BINS + 1;
     let bins: Vec<_> = columns.iter().map(|column| bins(column.load, keys_per_bin)).collect();
     let scale = Scale {
@@ -59,6 +60,7 @@ pub fn draw(still: &Still) -> Tag {
     let moved = shown.movement().map(|it| moved(shown, it, band((424.0, 80.0), (344.0, 68.0))));
     let picture = tag!(g, class: "hash-ring-histograms")
         .child(headline(still))
+        .child(y_axis(&scale, plot(plots, *canvas), all.x))
         .child(tag!(g).children((0..COLUMNS).map(column)))
         .maybe(moved);
     canvas.svg(lab_kit::Lab::summary(&shown.model, &shown.state)).child(picture)
@@ -88,6 +90,36 @@ struct Scale {
     shards: u32,
 }
 
+impl Scale {
+    /// Round numbers of shards up to the highest bar: zero, and at most three more.
+    fn levels(&self) -> impl Iterator<Item = u32> {
+        let mut steps = (0..9).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_usize.pow(power)));
+        let step = steps.find(|step| step * 4 > self.shards as usize).unwrap_or(usize::MAX);
+        (0..=self.shards).step_by(step)
+    }
+
+    /// How high so many shards reach in a plot.
+    fn y(&self, shards: u32, plot: Rect) -> f64 {
+        plot.bottom() - plot.height * f64::from(shards) / f64::from(self.shards)
+    }
+}
+
+/// The room for bars, between a histogram's title and its x axis.
+fn plot(rect: Rect, canvas: Canvas) -> Rect {
+    let top = rect.y + canvas.pick(72.0, 60.0);
+    Rect { y: top, height: rect.bottom() - 32.0 - top, ..rect }
+}
+
+/// The numbers of the y axis, once for all histograms. Its name begins at `left`.
+fn y_axis(scale: &Scale, plots: Rect, left: f64) -> Tag {
+    let number = |shards| {
+        label(Place::new(plots.x - 5.0, scale.y(shards, plots)), shards.to_string()).note().end()
+    };
+    tag!(g, class: "y-axis")
+        .child(label(Place::new(left, plots.y - 14.0), "shards").note().start())
+        .children(scale.levels().map(number))
+}
+
 fn percent(part: u32, whole: u32) -> String {
     fixed(100.0 * words::share(part, whole), 1) + " %"
 }
@@ -112,7 +144,10 @@ fn headline(still: &Still) -> Tag {
                 (shards(movement.shards()), percent(movement.moved, movement.keys));
             let note = match shown.model.places().kind() {
                 Kind::Modulo => {
-                    format!("Only {} had to move.", percent(movement.had_to, movement.keys))
+                    format!(
+                        "Moving {} would have been enough.",
+                        percent(movement.had_to, movement.keys)
+                    )
                 }
                 _ => format!(
                     "Under hash mod N, {} would have moved.",
@@ -172,36 +207,29 @@ fn histogram(
     let moved = column.movement.map(|movement| {
         line(2.0, percent(movement.moved, movement.keys) + " moved").bold().colour(Colour::Ok)
     });
-    let top = rect.y + canvas.pick(72.0, 60.0);
-    let plot = Rect { y: top, height: rect.bottom() - 32.0 - top, ..rect };
+    let plot = plot(rect, canvas);
     let bar = |(nth, shards): (usize, &u32)| {
         let place = plot.column(nth, scale.bins, canvas.pick(1.0, 0.5));
-        let height = plot.height * f64::from(*shards) / f64::from(scale.shards);
-        Rect { y: plot.bottom() - height, height, ..place }
+        let y = scale.y(*shards, plot);
+        Rect { y, height: plot.bottom() - y, ..place }
     };
     let bars: Vec<_> = bins.iter().enumerate().map(bar).collect();
-    let peak = bars.iter().zip(bins).max_by_key(|(_, count)| **count).map(|(bar, count)| {
-        let at = bar.at(0.5, 0.0).moved(0.0, -9.0);
-        let at = Place::new(at.x.clamp(plot.x + 46.0, plot.right() - 46.0), at.y);
-        label(at, ["tallest bar: ", &words::count(*count)].concat()).note()
-    });
     // Three ticks at most, at round numbers of bars.
     let every = [1, 2, 5, 10, 20].into_iter().find(|it| it * 3 >= scale.bins).unwrap_or(20);
     let tick = |nth: usize| {
         let at = plot.column(nth, scale.bins, 0.0).at(0.5, 1.0).moved(0.0, 10.0);
         label(at, words::count(nth as u32 * scale.keys_per_bin)).note()
     };
-    let axis = path(&[('M', &[plot.x, plot.bottom()]), ('h', &[plot.width])]);
+    let level = |shards| path(&[('M', &[plot.x, scale.y(shards, plot)]), ('h', &[plot.width])]);
     tag!(g, class: "histogram")
         .child(line(0.0, title).size(canvas.pick(Size::Large, Size::Normal)).bold())
         .child(line(1.0, shards(column.load.counts.len() as u32)).colour(Colour::Soft))
         .child(tag!(g).maybe(moved))
+        .child(tag!(path, class: "hairline", d: scale.levels().map(level).collect::<String>()))
         .child(
             tag!(g)
                 .children(bars.iter().map(|it| it.draw(Fill::Solid.class(Colour::Owner(0)), 0.0))),
         )
-        .child(tag!(path, class: "hairline", d: axis))
-        .child(tag!(g).maybe(peak))
         .child(tag!(g).children((0..scale.bins).step_by(every).map(tick)))
         .child(label(plot.at(0.5, 1.0).moved(0.0, 26.0), "keys on a shard").note())
 }
@@ -235,4 +263,18 @@ fn moved(shown: &Shown, movement: &Movement, rect: Rect) -> Tag {
     };
     let title = label(rect.at(0.0, 0.0).moved(0.0, -16.0), "Keys that the latest change moved");
     tag!(g, class: "moved").child(title.start().bold()).children(rows.enumerate().map(row))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_y_axis_has_a_few_round_numbers_at_any_height() {
+        let levels =
+            |shards| Scale { keys_per_bin: 1, bins: 1, shards }.levels().collect::<Vec<_>>();
+        assert_eq!(levels(130), [0, 50, 100]);
+        assert_eq!(levels(1), [0, 1]);
+        assert!((1..=2_000).all(|shards| (2..=4).contains(&levels(shards).len())));
+    }
 }

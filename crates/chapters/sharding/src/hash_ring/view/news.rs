@@ -1,7 +1,7 @@
 //! The event that the picture shows, and its caption.
 
 use kernel::Frame;
-use lab_kit::measure::numbers::percentage;
+use lab_kit::measure::numbers::{counted, percentage};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Size, label};
 use widgets::tag;
@@ -93,8 +93,8 @@ impl Caption {
                 Caption::new(part(|key| key.answers.is_some()), "keys can be read", note, colour)
             }
             News::Awaited(id) => Caption::new(
-                format!("{} keys", keys.len()),
-                &format!("on {} shards", shown.members().count()),
+                counted(keys.len() as u64, "key"),
+                &format!("on {}", counted(shown.members().count(), "shard")),
                 shown.name(*id) + " has none yet",
                 Colour::Ink,
             ),
