@@ -34,8 +34,9 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("two-clocks"), Said("clients request"), Skip, Said("worker B made")],
         Look::Topic("numbers"),
-        "From here on, ids are short, and clocks count slow ticks. Workers A and B each make an id \
-         in tick 4. Their worker ids keep the two ids apart.",
+        "From here on, ids are short, and a clock counts ticks of 250 ms, not milliseconds. \
+         Workers A and B each make an id in tick 4. \
+         Their worker ids keep the two ids apart.",
     ),
     Stop::new(
         &[Clock(SLOW_MOTION), Said("behind an earlier id")],

@@ -224,7 +224,7 @@ impl Model for Snowflake {
     }
 
     fn say(&self, fact: &Fact) -> Said {
-        telling::say(fact)
+        telling::say(self, fact)
     }
 
     fn name_event(&self, event: &Event) -> String {

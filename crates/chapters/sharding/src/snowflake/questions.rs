@@ -20,7 +20,7 @@ const CHECK: &[CheckQuestion] = &[
     .with_budgets("movements=1&crashes=1")
     .with_cures(&[
         Cure::new("A worker keeps its sequence while its clock is behind", "policy=reset")
-            .between("If a refusal changes nothing", "If it resets the sequence"),
+            .between("If a worker keeps its sequence", "If it resets the sequence"),
         Cure::new("A worker keeps its last id on disk", "restart=forgets")
             .between("With the last id on disk", "With the last id in memory"),
         Cure::new("Each worker id is unique", "numbers=alike")

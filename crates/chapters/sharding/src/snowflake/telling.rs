@@ -4,11 +4,12 @@ use super::action::Action;
 use super::clock::Pace;
 use super::fact::{Fact, Made, Touch};
 use super::issuing::waiting;
+use super::layout::{Layout, Role};
 use super::model::{Event, Snowflake, State};
 use super::worker::{Stall, Worker};
 use kernel::decimal::{fixed, thousands};
 use kernel::{Figure, Row, Said, Tone};
-use lab_kit::measure::numbers::counted;
+use lab_kit::measure::numbers::{counted, things};
 
 /// A worker's name, by its place.
 pub fn worker(at: u8) -> String {
@@ -50,22 +51,39 @@ pub fn why(stall: Stall) -> &'static str {
     }
 }
 
+/// What one unit of the timestamp is called: a tick, unless it is a millisecond.
+pub(super) fn unit(layout: &Layout) -> &'static str {
+    if layout.tick_ms == 1 { "millisecond" } else { "tick" }
+}
+
+/// Why a worker makes no ids, in the unit of its layout.
+fn cause(layout: &Layout, stall: Stall) -> String {
+    why(stall).replace("tick", unit(layout))
+}
+
+/// The timestamp of an id with its name: “tick 4”, or “timestamp 1,799 ms”.
+fn stamp(layout: &Layout, ticks: u64) -> String {
+    let ticks = thousands(&ticks.to_string());
+    if layout.tick_ms == 1 { format!("timestamp {ticks} ms") } else { format!("tick {ticks}") }
+}
+
 /// A fact in one sentence.
-pub(super) fn say(fact: &Fact) -> Said {
+pub(super) fn say(model: &Snowflake, fact: &Fact) -> Said {
+    let layout = &model.layout;
     match fact {
-        Fact::Made(made) => say_made(made),
+        Fact::Made(made) => say_made(layout, made),
         Fact::Queued { worker: at, .. } => {
             Said::plain(format!("a request waits at {}", worker(*at)))
         }
         Fact::Stalled { worker: at, why: stall } => {
-            Said::mark(Tone::Wait, format!("{} stalls: {}", worker(*at), why(*stall)))
+            Said::mark(Tone::Wait, format!("{} stalls: {}", worker(*at), cause(layout, *stall)))
         }
         Fact::Resumed { worker: at, lasted } => {
             let lasted = ms(lasted.as_micros() as i64);
             Said::plain(format!("{} continues after {lasted}", worker(*at)))
         }
         Fact::Refused { worker: at, behind } => {
-            let behind = counted(*behind, "tick");
+            let behind = counted(*behind, unit(layout));
             let text = format!("its clock is {behind} behind its last id");
             Said::mark(Tone::Wait, format!("{} refused a request: {text}", worker(*at)))
         }
@@ -100,15 +118,15 @@ pub(super) fn say(fact: &Fact) -> Said {
             Said::mark(Tone::Ok, format!("{} has worker id {number}", worker(*at)))
         }
         Fact::Loaded(per_second) => {
-            let load = thousands(&per_second.to_string());
-            Said::mark(Tone::Plain, format!("clients request {load} ids a second"))
+            let load = counted(*per_second, "id");
+            Said::mark(Tone::Plain, format!("clients request {load} a second"))
         }
     }
 }
 
-fn say_made(made: &Made) -> Said {
+fn say_made(layout: &Layout, made: &Made) -> Said {
     let (maker, parts) = (worker(made.worker), made.parts);
-    let tick = thousands(&parts.ticks.to_string());
+    let stamp = stamp(layout, parts.ticks);
     if let Some(twin) = made.twin {
         let text = format!("{maker} made {}, which {} had made before", made.id, worker(twin));
         return Said::mark(Tone::Lost, text);
@@ -119,7 +137,7 @@ fn say_made(made: &Made) -> Said {
         None if made.ahead_us > made.error_us => ", ahead of its clock".to_owned(),
         None => String::new(),
     };
-    Said::plain(format!("{maker} made {}: tick {tick}, sequence {sequence}{late}", made.id))
+    Said::plain(format!("{maker} made {}: {stamp}, sequence {sequence}{late}", made.id))
 }
 
 fn say_touch(at: u8, touch: Touch, error_us: i64) -> Said {
@@ -161,7 +179,7 @@ pub(super) fn name_action(model: &Snowflake, action: &Action) -> String {
         Action::Ask(at) if model.is_by_hand() => format!("Make one on {}", worker(*at)),
         Action::Jump(at, by) => {
             let way = if *by < 0 { "back" } else { "ahead" };
-            let by = counted(by.unsigned_abs(), "tick");
+            let by = counted(by.unsigned_abs(), unit(&model.layout));
             format!("Set the clock of {} {way} by {by}", worker(*at))
         }
         Action::Set(at, error) => {
@@ -178,7 +196,7 @@ pub(super) fn name_action(model: &Snowflake, action: &Action) -> String {
         Action::Restart(at) => format!("Restart {}", worker(*at)),
         Action::Number(at, number) => format!("Give {} worker id {number}", worker(*at)),
         Action::Ask(at) => format!("Request an id from {}", worker(*at)),
-        Action::Load(per_second) => format!("Request {per_second} ids a second"),
+        Action::Load(per_second) => format!("Request {} a second", counted(*per_second, "id")),
     }
 }
 
@@ -187,22 +205,21 @@ pub(super) fn summary(model: &Snowflake, state: &State) -> String {
     let past = &state.past.0;
     let describe = |(at, one): (u8, &Worker)| {
         let what = match (one.is_up, one.stall) {
-            (false, _) => "is down",
-            (true, Some(stall)) => why(stall),
-            (true, None) => "is ready",
+            (false, _) => "is down".to_owned(),
+            (true, Some(stall)) => cause(&model.layout, stall),
+            (true, None) => "is ready".to_owned(),
         };
         format!("{}: {what}", worker(at))
     };
     let workers: Vec<_> = (0..).zip(&state.workers).map(describe).collect();
     format!(
-        "{} workers make ids of {} bits in ticks of {} ms. They made {} ids, {} of them twice, and \
-         refused {}. {}.",
-        state.workers.len(),
-        64 - model.layout.bits(super::layout::Role::Unused),
+        "{} ids of {} bits, with timestamps in steps of {} ms. So far: {}, {} and {}. {}.",
+        things(state.workers.len() as u64, "worker makes", "workers make"),
+        64 - model.layout.bits(Role::Unused),
         model.layout.tick_ms,
-        past.made,
-        past.doubled,
-        counted(past.refused, "request"),
+        counted(past.made, "id"),
+        counted(past.doubled, "duplicate"),
+        counted(past.refused, "refused request"),
         workers.join("; ")
     )
 }
@@ -241,11 +258,11 @@ pub(super) fn outline(model: &Snowflake, state: &State) -> Vec<Row> {
         row("clock", pace);
         let last = one.past.0.memory.map(|id| model.last(id)).map_or_else(
             || "no id".to_owned(),
-            |last| format!("tick {}, sequence {}", last.ticks, last.sequence),
+            |last| format!("{}, sequence {}", stamp(&model.layout, last.ticks), last.sequence),
         );
         row("remembers", last);
         row("waiting", one.waiting.to_string());
-        row("stall", one.stall.map_or("none", why).to_owned());
+        row("stall", one.stall.map_or("none".to_owned(), |stall| cause(&model.layout, stall)));
     }
     rows
 }

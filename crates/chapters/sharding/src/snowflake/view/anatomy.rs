@@ -146,6 +146,7 @@ pub fn widths(layout: &Layout, bits: Rect, size: Size) -> Tag {
         let count = fields.map(|(field, _)| field.bits.to_string()).collect::<Vec<_>>().join(" + ");
         let texts = match part.role {
             Role::Unused => [[&count, " ", name].concat(), String::new()],
+            _ if count == "1" => ["1 bit".to_owned(), count],
             _ => [[&count, " bits"].concat(), count],
         };
         let size = if part.role == Role::Unused { Size::Small } else { size };

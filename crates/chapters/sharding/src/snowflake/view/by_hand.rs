@@ -5,7 +5,7 @@ use super::dates;
 use crate::snowflake::Snowflake;
 use crate::snowflake::fact::{Fact, Made};
 use crate::snowflake::layout::{Layout, Role};
-use crate::snowflake::telling::letter;
+use crate::snowflake::telling::{letter, unit};
 use kernel::{Frame, Model};
 use lab_kit::Lab;
 use lab_kit::check::words::whole;
@@ -105,7 +105,7 @@ fn clock(layout: &Layout, ticks: u64) -> String {
     date.rsplit(' ').next().unwrap_or_default().to_owned()
 }
 
-fn title(words: &'static str, rows: Rect) -> Tag {
+fn title(words: &str, rows: Rect) -> Tag {
     label(rows.at(0.0, 0.0).moved(0.0, -16.0), words).start().bold().draw()
 }
 
@@ -145,9 +145,7 @@ fn ticks(frame: &Frame<'_, Snowflake>, latest: &Made, rows: Rect, canvas: Canvas
         let bar = Rect { width: (track.width * count as f64 / most as f64).max(2.0), ..track };
         let words = match count {
             1 => "1 id".to_owned(),
-            _ if count == most => {
-                whole(count) + canvas.pick(" ids: the tick is full", " ids: full")
-            }
+            _ if count == most => whole(count) + canvas.pick(" ids: the maximum", " ids: full"),
             _ => whole(count) + " ids",
         };
         let words = label(track.at(1.0, 0.5).moved(8.0, 0.0), words).start();
@@ -157,9 +155,6 @@ fn ticks(frame: &Frame<'_, Snowflake>, latest: &Made, rows: Rect, canvas: Canvas
             .child(bar.draw(Fill::Solid.class(SEQUENCE), 4.0))
             .child(words.size(canvas.pick(Size::Normal, Size::Small)).bold().colour(SEQUENCE))
     };
-    let words = match model.layout.tick_ms {
-        1 => "Ids in each millisecond",
-        _ => "Ids in each tick",
-    };
-    tag!(g).child(title(words, rows)).child(tag!(g).children(used.iter().enumerate().map(row)))
+    let words = ["Ids in each ", unit(&model.layout)].concat();
+    tag!(g).child(title(&words, rows)).child(tag!(g).children(used.iter().enumerate().map(row)))
 }

@@ -3,8 +3,9 @@
 use super::anatomy::{NUMBER, TIME};
 use super::layout::{HANDLE, Layout};
 use super::shown::{Id, Lane, Shown};
+use crate::snowflake::telling::unit;
 use kernel::Standing;
-use lab_kit::check::words::whole;
+use lab_kit::measure::numbers::counted;
 use lab_kit::view::pick::{BESIDE, Hear, Picked, press};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Icon, Rect, Size, Tile, cross, icon, label};
@@ -49,7 +50,10 @@ pub fn ground(shown: &Shown, layout: &Layout) -> Tag {
     }
     let strips = (0..shown.lanes.len()).map(|place| layout.strip(place).draw("vacant", 4.0));
     let (top, foot) = (area.at(0.5, 0.0), layout.strip(shown.lanes.len() - 1).bottom());
-    let unit = layout.canvas.pick(format!("ticks of {} ms", shown.layout.tick_ms), "tick".into());
+    let unit = match shown.layout.tick_ms {
+        1 => layout.canvas.pick("milliseconds", "ms").to_owned(),
+        ms => layout.canvas.pick(format!("ticks of {ms} ms"), "tick".into()),
+    };
     tag!(g)
         .child(tag!(g).children(strips))
         .child(tag!(path, class: "ticks", d: lines))
@@ -126,8 +130,9 @@ fn bars(shown: &Shown, layout: &Layout, (place, lane): (usize, &Lane), slots: u6
             most = most.max(*made);
         }
     }
-    let words = format!("up to {most} of {} ids a tick", whole(shown.layout.per_tick()));
-    let words = layout.canvas.pick(words, format!("up to {most} a tick"));
+    let unit = unit(&shown.layout);
+    let words = format!("up to {most} of {} a {unit}", counted(shown.layout.per_tick(), "id"));
+    let words = layout.canvas.pick(words, format!("up to {most} a {unit}"));
     let at = layout.strip(place).at(0.0, 0.0).moved(4.0, 9.0);
     let words = label(at, words).start().size(Size::Small).halo();
     tag!(g)

@@ -3,8 +3,9 @@
 use crate::snowflake::Snowflake;
 use crate::snowflake::action::Action;
 use crate::snowflake::model::{LOAD_MAX, State};
+use crate::snowflake::telling::unit;
 use kernel::Model;
-use lab_kit::check::words::whole;
+use lab_kit::measure::numbers::things;
 use lab_kit::view::Callbacks;
 use lab_kit::view::pick::Row;
 use widgets::tag;
@@ -23,9 +24,10 @@ const NUMBER: &str = "Its worker id";
 /// Everything that may be done now with the worker at a place.
 pub fn of_worker(model: &Snowflake, state: &State, at: u8) -> Vec<Choice> {
     let own = state.workers[usize::from(at)].number;
+    let [back, ahead] = ["Back a ", "Ahead a "].map(|way| [way, unit(&model.layout)].concat());
     let clock = [
-        (Action::Jump(at, -1), "Back a tick"),
-        (Action::Jump(at, 1), "Ahead a tick"),
+        (Action::Jump(at, -1), back.as_str()),
+        (Action::Jump(at, 1), ahead.as_str()),
         (Action::Drift(at, -DRIFT_PERMILLE), "Run 20 % slow"),
         (Action::Drift(at, DRIFT_PERMILLE), "Run 20 % fast"),
         (Action::Freeze(at), "Stop"),
@@ -77,5 +79,5 @@ pub fn load(now: u32, hand: &Callbacks) -> Tag {
         .child(button("Half", (now / 2).max(1)))
         .child(button("Double", (now * 2).min(LOAD_MAX)))
         .child(button("Ten times", (now * 10).min(LOAD_MAX)))
-        .child(tag!(span).text([&whole(now.into()), " ids a second are requested"].concat()))
+        .child(tag!(span).text(things(now, "id a second is", "ids a second are") + " requested"))
 }

@@ -42,7 +42,7 @@ pub fn two_workers(shown: &Shown, canvas: Canvas) -> Tag {
             .child(frame.draw(Fill::Outline.class(Colour::Soft), 12.0))
             .child(icon(Icon::Server, name.moved(side / 2.0, 0.0), side))
             .child(label(name.moved(side + 10.0, 0.0), lane.name.clone()).start().size(size).bold())
-            .child(part(1, "tick ", tick, TIME))
+            .child(part(1, if shown.layout.tick_ms == 1 { "ms " } else { "tick " }, tick, TIME))
             .child(part(2, "worker id ", lane.number.into(), numbers))
             .child(row(frame, 3).draw("vacant", 6.0))
             .maybe(made)

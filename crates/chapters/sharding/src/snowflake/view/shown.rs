@@ -7,11 +7,11 @@ use crate::snowflake::clock::{Pace, Reading};
 use crate::snowflake::fact::{Fact, Touch};
 use crate::snowflake::layout::{Layout, Parts};
 use crate::snowflake::rule::Policy;
-use crate::snowflake::telling::letter;
+use crate::snowflake::telling::{letter, unit};
 use crate::snowflake::worker::{Stall, Worker};
 use kernel::{Frame, Span};
 use lab_kit::Lab;
-use lab_kit::measure::numbers::counted;
+use lab_kit::measure::numbers::{count, counted};
 use widgets::diagram::Colour;
 
 /// For so many ticks the jump of a clock is shown.
@@ -198,19 +198,26 @@ fn status(
     let Frame { model, now, .. } = *frame;
     let clock = model.ticks(one.clock.reading(now, model.bound));
     let behind = one.last.map_or(0, |last| model.ticks(last.at).saturating_sub(clock));
+    let unit = unit(&model.layout);
     let said = |colour, words: &str| Some((colour, words.to_owned()));
     let (colour, deed) = match (one.stall, model.policy) {
         _ if !one.is_up => return said(Colour::Lost, "crashed"),
         _ if clock > model.bounds().ticks => {
             return said(Colour::Lost, "the timestamp has run out");
         }
-        (Some(Stall::Exhausted), _) => return said(Colour::Wait, "no ids left in this tick"),
-        (Some(Stall::Recovering), _) => return said(Colour::Wait, "restarted: waits one tick"),
+        (Some(Stall::Exhausted), _) => {
+            return said(Colour::Wait, &["no ids left in this ", unit].concat());
+        }
+        (Some(Stall::Recovering), _) => {
+            return said(Colour::Wait, &["restarted: waits one ", unit].concat());
+        }
         _ if behind == 0 => return None,
         (Some(Stall::Behind), _) | (_, Policy::Wait) => (Colour::Wait, "waits"),
         (_, Policy::Borrow { ahead }) if behind <= ahead => (Colour::Wait, "borrows"),
         _ if has_refused => (Colour::Lost, "refused"),
         _ => (Colour::Lost, "would refuse"),
     };
-    said(colour, &[deed, ": ", &counted(behind, "tick"), " behind its last id"].concat())
+    let behind =
+        if model.layout.tick_ms == 1 { count(behind) + " ms" } else { counted(behind, unit) };
+    said(colour, &[deed, ": ", &behind, " behind its last id"].concat())
 }

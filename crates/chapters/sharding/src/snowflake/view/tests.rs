@@ -134,3 +134,21 @@ fn a_skewed_clock_has_another_face_until_it_is_corrected() {
     assert!(((skewed.turn - right.turn).rem_euclid(1.0) - 0.25).abs() < 1e-9);
     assert_eq!(Face::of(&stop(5), 0), Face::of(&stop(5), 1));
 }
+
+#[test]
+fn a_tick_of_one_millisecond_is_called_a_millisecond() {
+    let mut world = world(&[("tick", 1), ("workers", 1)]);
+    for text in ["ask:0", "jump:0:-1", "ask:0", "load:1"] {
+        act(&mut world, text);
+    }
+    let frame = World::<Snowflake>::frame(&world, world.now()).expect("it is of this model");
+    let mut words: Vec<_> =
+        frame.recent.iter().map(|told| frame.model.say(&told.fact).text).collect();
+    words.push(frame.model.summary(frame.state));
+    let lane = shown(&world).lanes.remove(0);
+    words.extend(lane.status.map(|(_, status)| status));
+    words.extend(lane.menu.into_iter().map(|(_, _, label)| label));
+    let words = words.join("\n");
+    assert!(words.contains("Ahead a millisecond") && words.contains("1 worker makes"), "{words}");
+    assert!(!words.contains("tick") && !words.contains(" 1 ids"), "{words}");
+}
