@@ -4,6 +4,7 @@ use super::model::{Action, Event, Exchange, Fact, Link, State, Talk, WebSocket};
 use super::way::{Party, Way};
 use super::wire::Message;
 use kernel::{Row, Said, Span, Tone};
+use lab_kit::measure::numbers::counted;
 
 /// The first line of a message in short: "GET since 3".
 pub(super) fn message(resumes: bool, way: Way, message: Message) -> String {
@@ -163,9 +164,8 @@ pub(super) fn outline(model: &WebSocket, state: &State) -> Vec<Row> {
 
 /// The picture in a few sentences.
 pub(super) fn summary(model: &WebSocket, state: &State) -> String {
-    let (news, words) = (state.news.to_string(), state.words.to_string());
-    let mut text =
-        ["The server has had ", &news, " texts to send, and the page ", &words, "."].concat();
+    let (news, words) = (counted(state.news, "text"), state.words.to_string());
+    let mut text = ["The server has had ", &news, " to send, and the page ", &words, "."].concat();
     for way in model.ways() {
         let score = state.past.0.of(way).score;
         let waiting = state.news - state.of(way).down.heard;
@@ -176,8 +176,8 @@ pub(super) fn summary(model: &WebSocket, state: &State) -> String {
             ": the server ",
             may,
             " send, ",
-            &waiting.to_string(),
-            " texts not received yet, ",
+            &counted(waiting, "text"),
+            " not received yet, ",
             &score.overhead.to_string(),
             " bytes of overhead.",
         ]

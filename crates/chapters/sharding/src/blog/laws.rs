@@ -1,6 +1,7 @@
 //! What must hold, and what must be seen.
 
 use kernel::{Holds, Law};
+use lab_kit::measure::numbers::counted;
 
 use super::fact::{Fact, Page};
 use super::model::Blog;
@@ -138,9 +139,9 @@ fn in_time(blog: &Blog, _: &State, facts: &[Fact]) -> Holds {
             let limit = u64::from(above.at) + blog.disorder();
             let below = &page.rows[place + 1..];
             if let Some(newer) = below.iter().find(|row| u64::from(row.at) > limit) {
-                let ticks = newer.at - above.at;
+                let ticks = counted(newer.at - above.at, "tick");
                 return Err(format!(
-                    "{} stands above {}, which is newer by {ticks} ticks",
+                    "{} stands above {}, which is newer by {ticks}",
                     above.id, newer.id
                 )
                 .into());

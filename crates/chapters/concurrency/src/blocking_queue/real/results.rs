@@ -6,7 +6,7 @@ use super::race::{Race, Row};
 use super::run::{Run, Verdict};
 use super::stage::name;
 use super::words::State;
-use lab_kit::measure::numbers::count;
+use lab_kit::measure::numbers::{count, things};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Callback;
@@ -122,10 +122,10 @@ fn running(run: &Run, aim: Aim) -> String {
 fn over(run: &Run, has_dead: bool) -> (&'static str, String) {
     let (head, tail) = run.positions();
     if has_dead {
-        let left = count(tail.wrapping_sub(head));
+        let left = things(tail.wrapping_sub(head), "item is", "items are");
         return (
             "tone-wait",
-            ["All surviving threads have ended; ", &left, " items are left in the queue."].concat(),
+            ["All surviving threads have ended; ", &left, " left in the queue."].concat(),
         );
     }
     match run.verdict() {

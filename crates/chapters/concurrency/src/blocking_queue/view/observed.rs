@@ -1,5 +1,6 @@
 //! The picture of a real queue, as the page has just observed it. That queue has a lock at each end.
 
+use lab_kit::measure::numbers::counted;
 use queues::words::State;
 use widgets::diagram::{Canvas, Colour, Fill, Rect, glide, label};
 use widgets::tag;
@@ -57,7 +58,7 @@ pub fn draw(observed: &Observed, canvas: Canvas) -> Tag {
         .children([0, 1].map(|side| buffer::column(1, &layout, 0, side)))
         .children([0, 1].map(|side| crew(&observed.sides[side], &layout, side)))
         .child(tag!(g, class: "items").children((0..taken).map(item)));
-    canvas.svg(format!("The real queue holds {depth} items.")).child(picture)
+    canvas.svg(format!("The real queue holds {}.", counted(depth, "item"))).child(picture)
 }
 
 /// What the lock of the producers (0) or consumers (1) guards: their end of the queue.

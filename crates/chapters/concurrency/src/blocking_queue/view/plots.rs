@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use kernel::{Span, Tone};
+use lab_kit::measure::numbers::{counted, things};
 use widgets::plot::{Axis, Layer, Plot, Shape};
 use widgets::tag;
 use yew::{Html, Properties, component};
@@ -80,13 +81,20 @@ fn plots(props: &PlotsProps, width: u32) -> [(&'static str, Plot); 4] {
         height: HEIGHT,
     };
     [
-        ("Queue depth", plot("", depth, format!("{} items wait in the buffers now", now.depth))),
+        (
+            "Queue depth",
+            plot("", depth, things(now.depth, "item waits", "items wait") + " in the buffers now"),
+        ),
         (
             "Blocked threads",
             plot(
                 "",
                 waiting,
-                format!("{} producers and {} consumers wait now", now.blocked, now.starved),
+                format!(
+                    "{} and {} wait now",
+                    counted(now.blocked, "producer"),
+                    counted(now.starved, "consumer")
+                ),
             ),
         ),
         (
@@ -94,7 +102,7 @@ fn plots(props: &PlotsProps, width: u32) -> [(&'static str, Plot); 4] {
             plot(
                 "",
                 vec![Layer::plain("finished", Shape::Line(rate))],
-                format!("{} items are finished so far", record.finished),
+                things(record.finished, "item is", "items are") + " finished so far",
             ),
         ),
         (
@@ -102,7 +110,7 @@ fn plots(props: &PlotsProps, width: u32) -> [(&'static str, Plot); 4] {
             plot(
                 "",
                 vec![Layer::plain("mean", Shape::Line(wait))],
-                format!("the mean over time, of {} items taken so far", record.taken),
+                format!("the mean over time, of {} taken so far", counted(record.taken, "item")),
             ),
         ),
     ]

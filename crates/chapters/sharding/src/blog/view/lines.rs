@@ -9,6 +9,7 @@ use crate::blog::model::Paging;
 use crate::blog::state::{self, Account, Ask, Scope, State, User};
 use crate::blog::timeline::{self, Start};
 use kernel::{Tone, order};
+use lab_kit::measure::numbers::counted;
 
 /// A page of so many rows is short.
 const SHORT: u8 = 3;
@@ -169,7 +170,7 @@ fn head(nth: usize, start: Start) -> String {
     match start {
         Start::Cursor(None) | Start::Offset(0) => format!("page {page}: the newest"),
         Start::Cursor(Some(before)) => format!("page {page}: ids below {before}"),
-        Start::Offset(skipped) => format!("page {page}: skip {skipped} rows"),
+        Start::Offset(skipped) => format!("page {page}: skip {}", counted(skipped, "row")),
     }
 }
 

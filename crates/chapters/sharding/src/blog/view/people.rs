@@ -9,7 +9,8 @@ use yew::Callback;
 /// A row for each user, what a change of the ring moves, and the button that adds a shard.
 pub fn people(people: &People, act: &Callback<String>) -> Tag {
     let moved = people.moved.as_ref().map(|Moved { users, of, done, expected }| {
-        format!("{done} of {users} have moved. On average {expected} of {of} users move.")
+        let have = if *done == 1 { "has" } else { "have" };
+        format!("{done} of {users} {have} moved. On average {expected} of {of} users move.")
     });
     let rows = people.users.iter().enumerate().map(|(nth, user)| row(people, nth, user, act));
     tag!(div, class: "people")

@@ -1,5 +1,6 @@
 //! A frame as its fields, in the order in which they cross the wire.
 
+use lab_kit::measure::numbers::counted;
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -49,7 +50,7 @@ fn field((name, bits, says): Field) -> Tag {
 
 fn fields(head: &Head) -> Vec<Field> {
     let opcode = Opcode::of(head.opcode).map_or("reserved", Opcode::name);
-    let length = head.length.to_string() + " bytes";
+    let length = counted(head.length, "byte");
     let short = match extended(head.short_length) {
         0 => length.clone(),
         more => ["in the next ", &more.to_string(), " bytes"].concat(),

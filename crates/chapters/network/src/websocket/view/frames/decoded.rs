@@ -2,6 +2,7 @@
 
 use crate::websocket::frame::{End, Fault, Frame, Head, Opcode, Reader, meaning};
 use crate::websocket::way::Party;
+use lab_kit::measure::numbers::{counted, things};
 
 /// The reader of the page takes messages of so many bytes.
 pub const MOST: u64 = 1 << 20;
@@ -74,7 +75,7 @@ impl Card {
                 "The header is not complete: the reader waits for more bytes.".to_owned()
             }
             Verdict::Waits(Some(missing)) => {
-                ["The reader waits for ", &missing.to_string(), " more bytes."].concat()
+                ["The reader waits for ", &counted(*missing, "more byte"), "."].concat()
             }
             Verdict::Fault(fault) => {
                 let code = fault.code();
@@ -83,15 +84,15 @@ impl Card {
                 ["Closed with ", &code.to_string(), " (", meaning, "): ", &text, "."].concat()
             }
             Verdict::Unread(bytes) => {
-                [&bytes.to_string(), " more bytes are not read: a close frame is the last."]
-                    .concat()
+                things(*bytes, "more byte is", "more bytes are")
+                    + " not read: a close frame is the last."
             }
         }
     }
 }
 
 fn of(frame: &Frame) -> String {
-    let size = frame.payload.len().to_string() + " bytes";
+    let size = counted(frame.payload.len() as u64, "byte");
     let name = frame.opcode.name();
     match frame.opcode {
         Opcode::Text if frame.is_last => ["A text: ", &quoted(&frame.payload)].concat(),
@@ -128,7 +129,7 @@ fn quoted(payload: &[u8]) -> String {
             ["“", &begin, "…”"].concat()
         }
         Ok(text) => ["“", text, "”"].concat(),
-        Err(_) => payload.len().to_string() + " bytes",
+        Err(_) => counted(payload.len() as u64, "byte"),
     }
 }
 
@@ -157,6 +158,7 @@ mod tests {
     #[test]
     fn what_is_wrong_or_missing_is_said() {
         assert_eq!(said(Party::Server, "81 05 48"), ["The reader waits for 4 more bytes."]);
+        assert_eq!(said(Party::Server, "81 02 48"), ["The reader waits for 1 more byte."]);
         assert_eq!(
             said(Party::Server, "81"),
             ["The header is not complete: the reader waits for more bytes."]

@@ -4,6 +4,7 @@ mod card;
 mod decoded;
 mod draft;
 
+use lab_kit::measure::numbers::things;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -70,7 +71,8 @@ pub fn Frames() -> Html {
     let cards = decoded::decode(asked.draft.sender, read.as_deref().unwrap_or_default());
     let more = cards.len().saturating_sub(FRAMES);
     let more = (more > 0).then(|| {
-        let words = ["And ", &more.to_string(), " more frames, which are not shown."].concat();
+        let more = things(more as u64, "more frame, which is", "more frames, which are");
+        let words = ["And ", &more, " not shown."].concat();
         tag!(p, class: "soft").text(words)
     });
     let frames = cards.iter().take(FRAMES).enumerate().map(|(nth, card)| card::draw(nth, card));
