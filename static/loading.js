@@ -37,7 +37,7 @@
 
   // What is wrong with a file that the page names. The browser tells a script only that it has failed.
   /** @param {HTMLLinkElement} link */
-  async function faultOf({ href, rel, integrity }) {
+  async function faultOf({ href, rel, integrity, dataset }) {
     const name = href.split("/").pop();
     const response = await fetch(href).catch(() => {});
     if (!response) {
@@ -54,7 +54,7 @@
     if (rel !== "preload" && type !== right && !(rel === "modulepreload" && /(java|ecma)script$/.test(type))) {
       return `The host sends ${name} as ${type}, and browsers accept it only as ${right}.`;
     }
-    const isIntact = await fetch(href, { integrity }).then(() => true, () => false);
+    const isIntact = await fetch(href, { integrity: dataset.integrity || integrity }).then(() => true, () => false);
     return isIntact ? "" : `${name} is not the file that was built. Reload. If this is your site, upload it again in binary mode, and turn off any minifier.`;
   }
 
@@ -64,7 +64,7 @@
       return;
     }
     say(`${reason} Reload to try again.`);
-    const links = document.querySelectorAll('link[integrity]:not([rel="icon"])');
+    const links = document.querySelectorAll('link[integrity]:not([rel="icon"]), link[data-integrity]');
     for (const link of /** @type {NodeListOf<HTMLLinkElement>} */ (links)) {
       const fault = await faultOf(link);
       if (fault) {

@@ -52,7 +52,7 @@ pub fn write(root: &Path, site: &Path) -> Result<String> {
                     Named::write("style", "css", std::mem::take(&mut styles).as_bytes(), site)?;
                 write!(
                     page,
-                    "\n    <link rel=\"stylesheet\" href=\"./{}\"{}>",
+                    "\n    <link rel=\"stylesheet\" href=\"./{}\" integrity=\"{}\">",
                     file.name, file.digest
                 )?;
             }
@@ -100,13 +100,15 @@ fn start(site: &Path) -> Result<String> {
     let bytes = program.len();
     let program = Named::write("app", "wasm", &program, site)?;
     let Named { name, digest } = &glue;
-    let mut html =
-        format!("\n    <link rel=\"modulepreload\" href=\"./{name}\" crossorigin{digest}>");
+    let mut html = format!(
+        "\n    <link rel=\"modulepreload\" href=\"./{name}\" crossorigin integrity=\"{digest}\">"
+    );
     let Named { name, digest } = &program;
+    // Chrome ignores `integrity` on this kind of preload, and warns. `loading.js` needs the digest to name a failure.
     write!(
         html,
         "\n    <link rel=\"preload\" href=\"./{name}\" as=\"fetch\" type=\"application/wasm\" \
-         crossorigin{digest}>"
+         crossorigin data-integrity=\"{digest}\">"
     )?;
     let script = bare(START)
         .replace("GLUE", &glue.name)
@@ -119,7 +121,7 @@ fn start(site: &Path) -> Result<String> {
 /// A file that is named by its contents.
 struct Named {
     name: String,
-    /// Its digest as an attribute: a browser refuses other contents (Subresource Integrity).
+    /// Its digest, with which a browser refuses other contents (Subresource Integrity).
     digest: String,
 }
 
@@ -128,7 +130,7 @@ impl Named {
         let name = format!("{stem}-{}.{extension}", short_digest(contents));
         fs::write(site.join(&name), contents)?;
         let digest = STANDARD.encode(Sha384::digest(contents));
-        Ok(Self { name, digest: format!(" integrity=\"sha384-{digest}\"") })
+        Ok(Self { name, digest: format!("sha384-{digest}") })
     }
 }
 
@@ -198,6 +200,7 @@ mod tests {
         let program = format!("app-{}.wasm", short_digest(b"program"));
         assert_eq!(page.matches(&program).count(), 2, "{page}");
         assert!(page.contains("total: 7 "), "{page}");
+        assert!(page.contains("wasm\" crossorigin data-integrity=\"sha384-"), "{page}");
         assert!(folder.path().join("site").join(program).is_file());
         assert!(!folder.path().join("site/app_bg.wasm").exists());
     }
