@@ -241,6 +241,7 @@ impl Guide {
     /// Stops the run while the user reads something else. The way to a stop is skipped.
     pub fn hold(&mut self, session: &mut Session) {
         self.plays_on = false;
+        session.skip_to_outcome();
         if self.mode != Mode::Free && session.is_walking() {
             session.apply(Msg::SeekStep(self.last));
         }
@@ -360,12 +361,16 @@ impl Guide {
         let (recipe, is_break) = (session.run().recipe().clone(), matches!(msg, Msg::Break));
         let was_guided = self.mode != Mode::Free;
         self.plays_on = false;
-        session.apply(msg);
+        if was_guided {
+            session.apply(msg);
+        } else {
+            session.apply_freely(msg);
+        }
         if *session.run().recipe() != recipe {
             self.leave();
             self.was_led = false;
-            self.damage = is_break.then(|| damage(session));
-            if was_guided {
+            self.damage = (is_break && session.steps().is_none()).then(|| damage(session));
+            if was_guided && !session.is_walking() {
                 session.resume();
             }
         }

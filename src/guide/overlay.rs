@@ -19,9 +19,13 @@ pub struct Overlay {
 
 impl Overlay {
     /// Follows a drawing of the page. `touched` hears that the reader has made the stop's gesture.
-    pub fn follow(&mut self, shown: &Shown, touched: Callback<()>) {
+    /// `yours` is the label of the user's latest request.
+    pub fn follow(&mut self, shown: &Shown, yours: Option<&str>, touched: Callback<()>) {
         let (gesture, is_new) = (shown.gesture, shown.mode != self.mode);
-        pointer::point([shown.look.or(gesture.and_then(|it| it.to)), gesture.map(|it| it.on)]);
+        pointer::point(
+            [shown.look.or(gesture.and_then(|it| it.to)), gesture.map(|it| it.on)],
+            yours,
+        );
         if shown.has_old_captions || self.has_old_captions {
             hide_captions(shown.has_old_captions, is_new || !self.has_old_captions);
         }

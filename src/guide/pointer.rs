@@ -1,11 +1,11 @@
-//! The ring around what a stop points to, and the place of the button over what the reader is to touch.
+//! The ring around what a stop points to, the mark on the user's request, and the place of the button over what the reader is to touch.
 
 use super::touch::BUTTON;
 use crate::shell::browser;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use lab_kit::guide::Look;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 
 use web_sys::Element;
 use widgets::path::length;
@@ -14,38 +14,42 @@ use widgets::path::length;
 const GAP: f64 = 5.0;
 /// Half the width of the button's badge, and the distance of its middle from the thing, in pixels.
 const BADGE: (f64, f64) = (24.0, 9.0);
+/// The mark on the user's latest request.
+const YOURS: &str = ".yours";
 /// Parts of a picture have glided to their places after so many milliseconds.
 const GLIDED_MS: u32 = 450;
 
 thread_local! {
     static AGAIN: Cell<Option<Timeout>> = const { Cell::new(None) };
     static SHOWN: Cell<[Option<Look>; 2]> = const { Cell::new([None; 2]) };
+    static REQUEST: RefCell<Option<String>> = const { RefCell::new(None) };
     static RESIZED: EventListener =
-        EventListener::new(&browser::window(), "resize", |_| place_both());
+        EventListener::new(&browser::window(), "resize", |_| place_all());
 }
 
-/// Puts the ring and the button on things that are drawn, or takes them away. They follow the size of the window.
-pub(super) fn point(looks: [Option<Look>; 2]) {
+/// Puts the marks on things that are drawn, or takes them away. They follow the size of the window.
+pub(super) fn point(looks: [Option<Look>; 2], request: Option<&str>) {
     RESIZED.with(|_| ());
-    let is_any = looks != [None; 2];
-    AGAIN.set(is_any.then(|| Timeout::new(GLIDED_MS, place_both)));
-    if SHOWN.replace(looks) != looks || is_any {
-        place_both();
+    let is_any = looks != [None; 2] || request.is_some();
+    AGAIN.set(is_any.then(|| Timeout::new(GLIDED_MS, place_all)));
+    let had_request = REQUEST.replace(request.map(str::to_owned)).is_some();
+    if SHOWN.replace(looks) != looks || is_any || had_request {
+        place_all();
     }
 }
 
-fn place_both() {
+fn place_all() {
     for (mark, look) in [".guide-ring", BUTTON].into_iter().zip(SHOWN.get()) {
-        place(mark, look);
+        place(mark, look.and_then(find));
     }
+    place(YOURS, REQUEST.with_borrow(|request| request.as_deref().and_then(named)));
 }
 
-fn place(mark: &str, look: Option<Look>) -> Option<()> {
+fn place(mark: &str, target: Option<Element>) -> Option<()> {
     // A button that is being dragged has its place from the pointer.
     let ring = browser::find(&[mark, ":not([style*=translate])"].concat())?;
-    let Some(target) =
-        look.and_then(find).map(|it| if mark == BUTTON { with_its_shape(it) } else { it })
-    else {
+    let has_badge = mark == BUTTON || mark == YOURS;
+    let Some(target) = target.map(|it| if has_badge { with_its_shape(it) } else { it }) else {
         return ring.remove_attribute("style").ok();
     };
     let (stage, at) =
@@ -54,7 +58,7 @@ fn place(mark: &str, look: Option<Look>) -> Option<()> {
     let [left, top, width, height] =
         [left, top, at.width() + 2.0 * GAP, at.height() + 2.0 * GAP].map(length);
     let covers = |y: f64| covers_words(at.left() + at.width() / 2.0, y);
-    let is_below = mark == BUTTON && covers(at.top() - BADGE.1) && !covers(at.bottom() + BADGE.1);
+    let is_below = has_badge && covers(at.top() - BADGE.1) && !covers(at.bottom() + BADGE.1);
     ring.toggle_attribute_with_force("data-below", is_below).ok()?;
     let style =
         format!("display:block;left:{left}px;top:{top}px;width:{width}px;height:{height}px");
@@ -87,17 +91,19 @@ fn with_its_shape(element: Element) -> Element {
         .unwrap_or(element)
 }
 
+const PICTURE: &str = ".stage .fit";
+
 pub(super) fn find(look: Look) -> Option<Element> {
-    const PICTURE: &str = ".stage .fit";
-    let text = |it: &Element| it.text_content();
     match look {
-        Look::Named(name) => {
-            first(PICTURE, "[aria-label]:not(svg)", name, |it| it.get_attribute("aria-label"))
-                .or_else(|| first(PICTURE, ":not(:has(:not(tspan, title)))", name, text))
-        }
-        Look::Part(selector) => first(PICTURE, selector, "", text),
+        Look::Named(name) => named(name),
+        Look::Part(selector) => first(PICTURE, selector, "", |it| it.text_content()),
         _ => None,
     }
+}
+
+fn named(name: &str) -> Option<Element> {
+    first(PICTURE, "[aria-label]:not(svg)", name, |it| it.get_attribute("aria-label"))
+        .or_else(|| first(PICTURE, ":not(:has(:not(tspan, title)))", name, |it| it.text_content()))
 }
 
 /// The first element in sight that has these words, or else whose words begin so, in any letter case.

@@ -84,6 +84,11 @@ impl Address {
         self.many = many.to_owned();
     }
 
+    /// What is shown for real.
+    pub fn real(&self) -> &str {
+        &self.real
+    }
+
     /// Notes what is shown for real, for the next writing.
     pub fn show(&mut self, real: String) {
         self.real = real;

@@ -24,6 +24,7 @@ pub struct Controls {
     pub(super) update: fn(&mut LabPage, &Context<LabPage>, PageMsg),
     pub(super) follow: fn(&mut LabPage, &Context<LabPage>),
     pub(super) follow_tab: fn(&mut LabPage, &Context<LabPage>),
+    pub(super) prepare: fn(&mut LabPage),
     pub(super) judge_on: fn(&mut Guide, &mut Session, &dyn Fn() -> bool) -> bool,
     pub(super) embed: Layout<Tag>,
     pub(super) side: Layout<Option<Vec<Html>>>,
@@ -39,8 +40,9 @@ pub struct Controls {
 }
 
 /// The style of all that a story goes without.
-const STYLES: [&str; 5] = [
+const STYLES: [&str; 6] = [
     css!(include_str!("../../style/play.css")),
+    css!(include_str!("../../style/steps.css")),
     css!(include_str!("../../style/check.css")),
     css!(include_str!("../../style/real.css")),
     css!(include_str!("../../style/many.css")),
@@ -54,6 +56,7 @@ static CONTROLS: Chunk<&'static Controls> = chunk!(page_controls: &'static Contr
     update: LabPage::control,
     follow: LabPage::follow_run,
     follow_tab: LabPage::follow_named_tab,
+    prepare: LabPage::prepare,
     judge_on: Guide::judge_on,
     embed: LabPage::embed,
     side: LabPage::side_controls,

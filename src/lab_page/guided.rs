@@ -3,6 +3,7 @@
 //! A story shows only on *Story*, and a task only on *Practice*. A user who changes the run of a story or of a
 //! question comes to *Play*.
 
+use super::three_steps::Step;
 use super::{LabPage, LabPageProps, sharing};
 use crate::guide::{Ask, Guide, Mode};
 use crate::session::Msg;
@@ -102,7 +103,7 @@ impl LabPage {
                 if tab == Tab::Many && props.many.is_empty() && has_run {
                     self.address.measure(OWN_EXPERIMENT.to_owned());
                 }
-                if self.runs.is_borrowed {
+                if self.runs.is_borrowed || self.runs.is_stand_in {
                     self.stage_for(tab);
                 }
                 self.open(tab);
@@ -136,6 +137,11 @@ impl LabPage {
             self.keep_address();
         }
         self.stage_for(tab);
+        self.show_tab(ctx, tab);
+    }
+
+    /// Opens a tab at its top, on the run that is on the stage.
+    pub(super) fn show_tab(&mut self, ctx: &Context<Self>, tab: Tab) {
         self.open(tab);
         self.wanted = Some(TOP);
         self.renew(ctx);
@@ -166,6 +172,11 @@ impl LabPage {
 
     /// Does what a person asks.
     pub(super) fn apply(&mut self, ctx: &Context<Self>, msg: Msg) {
+        match msg {
+            Msg::Use(_) if self.show.tab == Tab::Play => self.tick(ctx, Step::Use),
+            Msg::Break if self.show.tab == Tab::Play => self.tick(ctx, Step::Break),
+            _ => {}
+        }
         let is_borrowed = self.runs.is_borrowed;
         if !is_borrowed && self.session.as_ref().is_ok_and(|it| self.guide.is_left_by(&msg, it)) {
             self.keep_address();
@@ -175,6 +186,7 @@ impl LabPage {
         }
         let Ok(session) = &mut self.session else { return };
         let borrowed = is_borrowed.then(|| session.run().recipe().clone());
+        let stand_in = self.runs.is_stand_in.then(|| session.run().recipe().clone());
         if matches!(msg, Msg::Watch(_)) {
             self.runs.heading = None;
             // A cell of a grid has nothing to do with the question that is shown.
@@ -204,6 +216,8 @@ impl LabPage {
         if !self.show.tab.has_stage() && restarts {
             session.pause();
         }
+        self.runs.is_stand_in &=
+            stand_in.is_some_and(|it| it == *session.run().recipe() && session.journey().is_none());
         if borrowed.is_some_and(|recipe| recipe != *session.run().recipe()) {
             self.take_over_stage();
             match restarts {

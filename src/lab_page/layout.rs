@@ -13,6 +13,7 @@ use crate::terms;
 use crate::ui::still::{Part, draw_story, still_by};
 use crate::ui::tab_row::{Tab, tabs};
 use kernel::decimal::fixed;
+use lab_kit::steps::Steps;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -24,11 +25,13 @@ impl LabPage {
         }
         let tab = self.show.tab;
         let scenery = tab.has_stage().then(|| {
+            let may_break = tab != Tab::Check
+                && (self.guide.is_in_task() || Steps::of(session.entry()).is_none());
             let player = self.controls.filter(|_| tab != Tab::Story);
             tag!(div, class: "scenery")
                 .maybe(self.controls.and_then(|controls| (controls.heading)(self, ctx, session)))
                 .child(self.stage(ctx, session))
-                .maybe(player.map(|it| (it.transport)(self, ctx, session, tab != Tab::Check)))
+                .maybe(player.map(|it| (it.transport)(self, ctx, session, may_break)))
                 .child(self.details(ctx, session))
         });
         let lab = tag!(div, class: "lab", id: "tab-panel", role: "tabpanel",
@@ -155,7 +158,7 @@ impl LabPage {
 
     /// The system that is searched or measured: its preset and its knobs.
     pub(super) fn system(&self, ctx: &Context<Self>) -> Tag {
-        let presets = self.still(Part::Presets(ctx.props().lab, self.show.reading.preset));
+        let presets = self.still(Part::SearchedPresets(ctx.props().lab, self.show.reading.preset));
         tag!(div, class: "settings").child(presets).child(self.knobs(ctx))
     }
 

@@ -13,6 +13,7 @@ mod runs;
 mod sharing;
 mod show;
 mod stage;
+mod three_steps;
 
 use crate::guide::{self, Ask, Guide};
 use crate::player::keyboard::{self, Intent};
@@ -84,6 +85,7 @@ pub struct LabPage {
     guide: Guide,
     overlay: guide::Overlay,
     runs: runs::Runs,
+    taken: three_steps::Taken,
     address: Address,
     show: Show,
     on: Callback<Msg>,
@@ -130,6 +132,10 @@ pub enum PageMsg {
     Open(String),
     /// The lesson is wanted, at its section “The code”.
     ReadCode,
+    /// The third step of *Play* is wanted.
+    Prove,
+    /// The second step of *Play* is wanted, from *For real*.
+    BreakAfterReal,
     /// Another tab is wanted.
     Choose(Tab),
     /// A tab that was on its way is here.
@@ -177,6 +183,7 @@ impl Component for LabPage {
             guide: Guide::new(lab.0),
             overlay: guide::Overlay::default(),
             runs: runs::Runs::default(),
+            taken: three_steps::Taken::default(),
             show: Show::new(session.as_ref().ok()),
             session,
             on,
@@ -269,7 +276,15 @@ impl Component for LabPage {
     fn rendered(&mut self, ctx: &Context<Self>, _is_first: bool) {
         if self.show.width > 0 {
             self.prefetch_controls(ctx);
-            self.overlay.follow(&self.show.guided, self.on_touch());
+            let is_free = self.show.tab == Tab::Play && self.guide.mode() == guide::Mode::Free;
+            let yours = self
+                .show
+                .reading
+                .outcome
+                .as_ref()
+                .filter(|_| is_free)
+                .and_then(|it| it.mark.as_deref());
+            self.overlay.follow(&self.show.guided, yours, self.on_touch());
         }
         if let Some(id) = self.wanted.take() {
             browser::scroll_to(id);
@@ -299,7 +314,11 @@ impl LabPage {
             PageMsg::Story(wish) => self.tell(ctx, wish),
             PageMsg::Side(request) => self.grant_side(ctx, request),
             PageMsg::Choose(tab) => self.choose(ctx, tab),
+            PageMsg::Prove => self.prove(ctx),
+            PageMsg::BreakAfterReal => self.break_after_real(ctx),
             PageMsg::ReadCode => {
+                session.skip_to_outcome();
+                self.keep_address();
                 self.choose(ctx, Tab::Lesson);
                 self.open_lesson_at(code::ID);
             }
@@ -374,8 +393,11 @@ impl LabPage {
 
     /// Reads the session anew, and arranges for all that follows from a change.
     fn renew(&mut self, ctx: &Context<Self>) {
-        let Ok(session) = &self.session else { return };
         self.show.tab = guided::tab_of(&self.guide, self.show.tab);
+        if let Some(controls) = self.controls {
+            (controls.prepare)(self);
+        }
+        let Ok(session) = &self.session else { return };
         self.show.read(session, &self.guide, browser::now_ms());
         let link = ctx.link().clone();
         let is_playing = session.is_playing();

@@ -7,6 +7,7 @@ use crate::tabs::many::{MANY, ManyProps};
 use crate::tabs::real::RealTab;
 use crate::ui::still::Part;
 use crate::ui::tab_row::Tab;
+use lab_kit::steps::Steps;
 use lab_kit::view::lazy::later;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -41,7 +42,13 @@ impl LabPage {
         let check = lab.card.check.map(|_| self.check_panel(ctx, session));
         let real = (lab.real)().map(|_| {
             let (wanted, on_want) = (ctx.props().real.clone(), self.on_want.clone());
-            html! { <RealTab {lab} is_shown={chosen == Tab::Real} {wanted} {on_want} /> }
+            let onward = Steps::of(&lab).map(|_| {
+                let button = tag!(button, class: "go")
+                    .clicked(ctx.link().callback(|_| PageMsg::BreakAfterReal))
+                    .text("Next: break it, in the simulation →");
+                Html::from(tag!(div, class: "real-onward").child(button))
+            });
+            html! { <><RealTab {lab} is_shown={chosen == Tab::Real} {wanted} {on_want} />{onward}</> }
         });
         let lesson = (chosen == Tab::Lesson).then(|| self.still(Part::Lesson(lab)));
         [check, Some(self.many_panel(ctx, session)), real, lesson]

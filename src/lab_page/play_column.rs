@@ -1,4 +1,4 @@
-//! The column of the tab *Play*: the preset and the ordinary actions first, and all else in folds.
+//! The column of the tab *Play*: the preset, the three steps or the ordinary actions, and all else in folds.
 
 use super::{LabPage, PageMsg};
 use crate::guide::Mode;
@@ -8,8 +8,11 @@ use crate::player::seed::Seed;
 use crate::player::transport::choice_of_speed;
 use crate::session::Session;
 use crate::share::Wanted;
+use crate::shell::route::Route;
 use crate::tabs::code::has_code;
 use crate::ui::still::Part;
+use lab_kit::steps::{Second, Steps};
+use lab_list::roles;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -33,16 +36,19 @@ impl LabPage {
         let folds = tag!(div, class: "folds")
             .child(self.faults(ctx))
             .child(self.parameters(ctx, session))
-            .child(self.invariants())
+            .child(self.invariants(session))
             .child(fold("log", "Log", None, false).child(self.still(log)));
-        let mut parts = vec![
-            self.still(Part::Presets(lab, reading.preset)),
-            self.still(Part::Ordinary(lab, self.show.buttons.clone())),
-            self.guide_bar(ctx),
-            html! { <OwnInput {lab} act={&self.hand.act} /> },
-            folds.into(),
-        ];
-        parts.extend(has_code(lab).then(|| read_code(ctx).into()));
+        let mut parts = vec![self.still(Part::Presets(lab, reading.preset))];
+        match Steps::of(&lab) {
+            Some(steps) => parts.extend(self.three_steps(ctx, session, steps)),
+            None => parts.extend([
+                self.still(Part::Ordinary(lab, self.show.buttons.clone())),
+                self.guide_bar(ctx),
+                html! { <OwnInput {lab} act={&self.hand.act} /> },
+            ]),
+        }
+        parts.push(folds.into());
+        parts.extend(has_code(lab).then(|| self.foot(ctx).into()));
         if let Some(own) = self.own_side(ctx, session) {
             // The column keeps its place among the parts, and so its state, when the line is left.
             let is_led = self.guide.mode() != Mode::Free;
@@ -55,20 +61,36 @@ impl LabPage {
     fn faults(&self, ctx: &Context<Self>) -> Tag {
         let lab = ctx.props().lab;
         // Under another preset the sabotage may be another.
-        let is_opening = self.show.reading.caption.home == lab.play_preset();
+        let has_steps = Steps::of(&lab).is_some();
+        let is_opening = self.show.reading.caption.home == lab.play_preset() && !has_steps;
         let (sabotage, question) = lab.first_try;
         let hint = tag!(p, class: "empty", hidden: !is_opening)
             .text(["Press “Break it” to ", sabotage, ". ", question].concat());
-        fold("faults", "Faults and other actions", None, false)
-            .child(hint)
-            .child(self.still(Part::Actions(self.show.buttons.clone())))
+        fold(
+            "faults",
+            if has_steps { "More faults" } else { "Faults and other actions" },
+            None,
+            false,
+        )
+        .child(hint)
+        .child(self.still(Part::Actions(self.show.buttons.clone())))
     }
 
     /// The main knob, the others, and how the run is played.
     fn parameters(&self, ctx: &Context<Self>, session: &Session) -> Tag {
         let (lab, reading) = (ctx.props().lab, &self.show.reading);
-        let (main, fixed) = (lab.main_knob(), || reading.fixed.clone());
-        let others = (0..lab.listed_knobs.len()).filter(|nth| Some(*nth) != main).collect();
+        let fixed = || reading.fixed.clone();
+        let (main, mut others): (_, Vec<_>) = match Second::chosen(&lab, &reading.knobs) {
+            Some(second) => {
+                let mut own = second
+                    .knobs
+                    .iter()
+                    .filter_map(|key| lab.knobs.iter().position(|it| it.key == *key));
+                (own.next(), own.collect())
+            }
+            None => (lab.main_knob(), (0..lab.listed_knobs.len()).collect()),
+        };
+        others.retain(|nth| Some(*nth) != main);
         let hint =
             main.map(|nth| tag!(small).text(lab.setting(&lab.knobs[nth], reading.knobs[nth])));
         let main = main.map(|nth| self.still(Part::Knob(lab, nth, reading.knobs[nth], fixed())));
@@ -88,18 +110,29 @@ impl LabPage {
         fold("parameters", "Parameters", hint, false).child(settings)
     }
 
-    /// This fold opens by itself when a property is violated.
-    fn invariants(&self) -> Tag {
+    /// This fold opens by itself when a property is violated, unless the sentence of the three steps says that.
+    fn invariants(&self, session: &Session) -> Tag {
         let rows = &self.show.reading.laws;
         let (hint, is_violated) = laws::standing(rows);
-        fold("invariants", laws::title(rows), Some(hint), is_violated).child(self.laws())
+        let fold = fold(
+            "invariants",
+            laws::title(rows),
+            Some(hint),
+            is_violated && session.steps().is_none(),
+        );
+        if session.is_second_model() { tag!(div) } else { fold.child(self.laws()) }
     }
-}
 
-/// The link to the lab's code.
-fn read_code(ctx: &Context<LabPage>) -> Tag {
-    let read = tag!(button, class: "place")
-        .clicked(ctx.link().callback(|_| PageMsg::ReadCode))
-        .text("Read the code →");
-    tag!(div, class: "read-code").child(read)
+    /// The links to the lab's code, and to the next lab on the path.
+    fn foot(&self, ctx: &Context<Self>) -> Tag {
+        let read = tag!(button, class: "place")
+            .clicked(ctx.link().callback(|_| PageMsg::ReadCode))
+            .text("Read the code");
+        let next = roles::after(ctx.props().lab.card.slug).map(|next| {
+            let name = next.card.title.split([':', ',']).next().unwrap_or_default();
+            tag!(a, href: Route::lab(next.card.slug).write() + "?tab=play", class: self.taken.next().is_none().then_some("is-next"))
+                .text(["Next: ", name, " →"].concat())
+        });
+        tag!(div, class: "read-code").child(read).maybe(next)
+    }
 }

@@ -2,6 +2,7 @@
 //!
 //! *Play*, *Practice*, *Many runs* and a user's own search share one run. A story and a question of *Check* borrow
 //! the stage for runs of their own. That run of *Play* waits meanwhile, and is back with the next of those tabs.
+//! A run of a lab's second model waits in the same way on every tab that searches or measures.
 
 use super::LabPage;
 use crate::guide::{Ask, Mode};
@@ -27,20 +28,41 @@ pub(super) struct Runs {
     pub(super) heading: Option<Heading>,
     /// Whether a question has put its run on the stage.
     pub(super) is_borrowed: bool,
+    /// Whether the lab's first preset is on the stage, in place of a run of its second model.
+    pub(super) is_stand_in: bool,
     /// The run that a user has chosen or changed in *Play*.
     waiting: Option<SetAside>,
 }
 
 impl LabPage {
     fn is_play_on_stage(&self) -> bool {
-        !self.runs.is_borrowed && !matches!(self.guide.mode(), Mode::Story(_))
+        !self.runs.is_borrowed
+            && !self.runs.is_stand_in
+            && !matches!(self.guide.mode(), Mode::Story(_))
     }
 
-    /// Whether the run of *Play* is another than the one that it opens on.
+    /// Whether the run of *Play* is another than the one that it opens on, and can be searched and measured.
     pub(super) fn has_own_run(&self) -> bool {
         match &self.session {
-            Ok(session) if self.is_play_on_stage() => !session.is_opening(),
-            _ => self.runs.waiting.is_some(),
+            Ok(session) if self.is_play_on_stage() => {
+                !session.is_opening() && !session.is_second_model()
+            }
+            _ => self.runs.waiting.as_ref().is_some_and(|it| !it.is_second_model),
+        }
+    }
+
+    /// Sets a run of the lab's second model aside, unless the tab is one that can show it.
+    pub(super) fn stand_in_for_second_model(&mut self) {
+        if matches!(self.show.tab, Tab::Check | Tab::Many | Tab::Practice)
+            && self.is_play_on_stage()
+            && self.session.as_ref().is_ok_and(|it| it.is_second_model() && it.journey().is_none())
+        {
+            self.set_play_aside();
+            if let Ok(session) = &mut self.session {
+                session.apply(Msg::Preset(0));
+                session.pause();
+            }
+            self.runs.is_stand_in = true;
         }
     }
 
@@ -62,7 +84,7 @@ impl LabPage {
             _ if tab == self.show.tab => {}
             (Tab::Story, _) => {
                 self.set_play_aside();
-                self.runs.is_borrowed = false;
+                (self.runs.is_borrowed, self.runs.is_stand_in) = (false, false);
             }
             // A link that is still on its way keeps the stage.
             (Tab::Check, _) if is_arriving && self.is_play_on_stage() => self.open_form(),
@@ -98,6 +120,7 @@ impl LabPage {
             Wish::Question(nth) => self.ask(nth),
             Wish::OwnRun => {
                 self.bring_play_back();
+                self.stand_in_for_second_model();
                 self.search(From::Start);
                 self.borrow_stage(Inquiry::OwnRun);
             }
@@ -123,7 +146,7 @@ impl LabPage {
 
     /// Makes the run on the stage that of *Play*.
     pub(super) fn take_over_stage(&mut self) {
-        (self.runs.is_borrowed, self.runs.heading) = (false, None);
+        (self.runs.is_borrowed, self.runs.is_stand_in, self.runs.heading) = (false, false, None);
     }
 
     fn search(&mut self, from: From) {
@@ -135,7 +158,7 @@ impl LabPage {
     }
 
     fn borrow_stage(&mut self, inquiry: Inquiry) {
-        if self.is_play_on_stage() && self.has_own_run() {
+        if self.is_play_on_stage() && self.session.as_ref().is_ok_and(|it| !it.is_opening()) {
             self.keep_address();
         }
         self.set_play_aside();
@@ -148,9 +171,9 @@ impl LabPage {
     }
 
     fn set_play_aside(&mut self) {
-        let (is_on_stage, is_own) = (self.is_play_on_stage(), self.has_own_run());
+        let is_on_stage = self.is_play_on_stage();
         if let (Ok(session), true) = (&mut self.session, is_on_stage) {
-            self.runs.waiting = if is_own { session.set_aside() } else { None };
+            self.runs.waiting = if session.is_opening() { None } else { session.set_aside() };
         }
     }
 

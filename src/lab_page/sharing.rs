@@ -75,8 +75,9 @@ impl LabPage {
             return on_told.emit(Told::Failed(why));
         }
         let many = if embed.is_some() { String::new() } else { self.address.many().to_owned() };
-        // What is shown for real is another matter than the run; its panel has links of its own.
-        let (slug, real) = (card.slug.to_owned(), String::new());
+        let is_real = embed.is_none() && self.show.tab == Tab::Real;
+        let (slug, real) =
+            (card.slug.to_owned(), if is_real { self.address.real() } else { "" }.to_owned());
         let tab = if embed.is_some() { "" } else { self.show.tab.in_address(&guide, &many, &real) };
         let tab = tab.to_owned();
         let address = share::address(&Route::Lab {

@@ -29,6 +29,8 @@ pub(super) struct Show {
     pub playback: RefCell<Option<Playback>>,
     pub reading_ms: f64,
     pub buttons: Rc<Buttons>,
+    /// What *Break it* will do, in a lab with the three steps.
+    pub fault: String,
     /// Whether the buttons were arranged since the user did something.
     pub is_arranged: bool,
     /// Whether something new was drawn since the reading.
@@ -65,6 +67,7 @@ impl Show {
             playback: RefCell::default(),
             reading_ms: f64::MIN,
             buttons: Rc::default(),
+            fault: String::new(),
             is_arranged: false,
             is_behind: false,
             marks: Rc::new([]),
@@ -126,7 +129,10 @@ impl Show {
         self.tell(session);
         // A story speaks for itself while it plays.
         let is_due = now_ms - self.said_ms >= SAYING_MS && !guide.is_in_story();
-        if !session.is_playing() || is_due {
+        if self.tab == Tab::Play && self.reading.outcome.is_some() {
+            // The sentence on the user's request is announced.
+            self.said.clear();
+        } else if !session.is_playing() || session.is_at_rest() && !guide.is_in_story() || is_due {
             self.said = self.reading.said();
             self.said_ms = now_ms;
         }

@@ -46,6 +46,7 @@ impl LabPage {
             )
             .child(measured(ctx.link().callback(PageMsg::Width), picture))
             .child(tag!(div, class: "guide-ring", "aria-hidden": "true"))
+            .child(tag!(div, class: "yours", "aria-hidden": "true"))
     }
 
     /// What the picture of a question shows, and what its latest step did.
@@ -93,7 +94,11 @@ impl LabPage {
         let charts = self
             .workspace(ctx, session)
             .map(|it| self.with_shared_state(by_time.charts(it, std::slice::from_ref(session))));
-        let ruler = if let [_, .., last] = &run.recipe().cues[..]
+        let ruler = if session.steps().is_some() && !self.guide.is_in_task() {
+            // The user's requests lie any time apart.
+            let last = reach.step.max(run.recipe().cues.last().map_or(1, |cue| cue.step));
+            by_steps(run.playhead().step, last, &by_time.marks, &self.on)
+        } else if let [_, .., last] = &run.recipe().cues[..]
             && (reach.at.max(last.at) == Time::ZERO || is_all_cued(reach.step.max(last.step)))
         {
             by_steps(run.playhead().step, reach.step.max(last.step), &by_time.marks, &self.on)

@@ -4,6 +4,7 @@ use crate::session::Msg;
 use crate::ui::hear;
 use crate::ui::lab_ref::LabRef;
 use js_sys::{Function, Reflect};
+use lab_kit::steps::Second;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use widgets::tag;
@@ -13,12 +14,13 @@ use yew::prelude::*;
 struct PresetsProps {
     lab: LabRef,
     chosen: Option<usize>,
+    is_searched: bool,
     on: Callback<Msg>,
 }
 
 /// A list to choose from. Of a long one it has the lab's first group, and “More…” brings the others.
-pub fn presets(lab: LabRef, chosen: Option<usize>, on: &Callback<Msg>) -> Html {
-    html! { <Presets {lab} {chosen} {on} /> }
+pub fn presets(lab: LabRef, chosen: Option<usize>, is_searched: bool, on: &Callback<Msg>) -> Html {
+    html! { <Presets {lab} {chosen} {is_searched} {on} /> }
 }
 
 #[component]
@@ -31,7 +33,9 @@ fn Presets(props: &PresetsProps) -> Html {
     // An option that was chosen by hand ignores its attribute, so it is replaced when that changes.
     let option = |nth: usize| {
         let is_chosen = chosen == Some(nth);
-        tag!(option, selected: is_chosen)
+        let is_off = props.is_searched
+            && Second::chosen(lab, &lab.recipe(&lab.presets[nth]).knobs).is_some();
+        tag!(option, selected: is_chosen, disabled: is_off)
             .key(2 * nth + usize::from(is_chosen))
             .text(lab.presets[nth].label)
     };

@@ -54,7 +54,10 @@ pub fn transport(props: &Transport<'_>, ruler: Html) -> Html {
         tag!(button, class: "go", title: title).clicked(on_click(on, Msg::Break)).text(name)
     });
     let position = tag!(div, class: "position")
-        .child(tag!(output, class: "clock", "aria-label": "Time").text(at.to_string()))
+        .child(
+            tag!(output, class: "clock", "aria-live": "off", "aria-label": "Time")
+                .text(at.to_string()),
+        )
         .maybe(step.map(|step| tag!(span, class: "step").text(format!("step {step}"))));
     tag!(div, class: "transport", role: "group", "aria-label": "Transport")
         .maybe(

@@ -45,9 +45,9 @@ impl Session {
 
     /// The action that each ordinary button has now, or else a little later.
     pub fn coming_ordinary_actions(&self) -> Vec<Option<ActionOffer>> {
-        let mut offers = self.entry.ordinary_actions(self.run.machine());
+        let mut offers = self.entry.ordinary_actions(self.present());
         if offers.contains(&None) {
-            let mut scout = self.run.machine().fork();
+            let mut scout = self.present().fork();
             for _ in 0..STEPS {
                 if self.entry.waits_for_user(&*scout) {
                     break;
@@ -112,7 +112,7 @@ impl Session {
     }
 
     /// Takes steps until the run is so, or rests.
-    fn run_on(&mut self, is_there: impl Fn(&Run) -> bool) {
+    pub(super) fn run_on(&mut self, is_there: impl Fn(&Run) -> bool) {
         for _ in 0..STEPS {
             if is_there(&self.run) || self.is_at_rest() {
                 return;
@@ -143,7 +143,7 @@ impl Session {
     }
 
     /// Lets a dated run's time pass up to that of the clock.
-    fn catch_up(&mut self) {
+    pub(super) fn catch_up(&mut self) {
         let (Some(nth), Some(clock)) = (self.today_knob(), self.clock) else { return };
         let start_s = self.run.recipe().knobs[nth];
         if start_s != self.entry.knobs[nth].default {

@@ -3,6 +3,7 @@
 use super::Session;
 use crate::ui::words::sentence;
 use kernel::{Deed, Verdict};
+use lab_kit::steps::Outcome;
 
 /// No step tells more facts than this.
 const FACTS_MOST: usize = 64;
@@ -28,7 +29,7 @@ pub struct Caption {
 const WARM_UP_STEPS: u64 = 100;
 
 impl Session {
-    pub(super) fn caption(&self) -> Caption {
+    pub(super) fn caption(&self, outcome: Option<&Outcome>) -> Caption {
         let is_broken = |verdict: &Verdict| matches!(verdict, Verdict::Broken(_));
         let broken = || self.run.verdicts().into_iter().filter(is_broken).count();
         // A run that waits for the user has no end, unless a property is violated.
@@ -36,7 +37,7 @@ impl Session {
         Caption {
             home: self.home,
             is_home: self.is_home || self.keeps_note,
-            done: self.done.clone(),
+            done: outcome.map(|it| it.text.clone()).or_else(|| self.done.clone()),
             ending,
             is_cut_off: self.is_cut_off(),
             is_by_events: self.is_by_events,
@@ -55,6 +56,9 @@ impl Session {
 
     /// Does the lab's sabotage, or says that there is none. A verdict leaves a run at its end, so that plays again.
     pub(super) fn sabotage(&mut self) {
+        if self.break_in_steps() {
+            return;
+        }
         if self.is_waiting() && self.home == self.entry.play_preset() && self.break_by_hand() {
             return;
         }

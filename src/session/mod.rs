@@ -12,6 +12,7 @@ mod opening;
 mod pace;
 mod reading;
 mod seek;
+mod steps;
 #[cfg(test)]
 mod tests;
 mod walk;
@@ -26,7 +27,7 @@ pub use reading::{LawRow, Reading};
 pub use walk::Watch;
 
 use kernel::machine::ActionOffer;
-use kernel::{Deed, Halt, Recipe, Run, Span, Time};
+use kernel::{Deed, Halt, Machine, Recipe, Run, Span, Time};
 use lab_kit::view::workspace::Workspace;
 use lab_kit::{Data, Entry, Unbuildable};
 use notice::Notices;
@@ -91,6 +92,8 @@ pub struct Session {
     /// The step at which to begin to watch the link that is on its way.
     watched: Option<u64>,
     walk: Option<Walk>,
+    /// The machine at the end of a walk to an outcome.
+    coming: Option<Box<dyn Machine>>,
     /// The branch and the last step of the link that a lab's own column has shown.
     shown: (u64, u64),
     outdated: Option<Outdated>,
@@ -133,6 +136,7 @@ impl Session {
             journey: None,
             watched: None,
             walk: None,
+            coming: None,
             shown: (0, 0),
             outdated: None,
             parked: None,
@@ -247,6 +251,7 @@ impl Session {
             Msg::Reset => self.preset(self.home),
             Msg::Preset(index) => self.preset(index),
             Msg::Act(text) => self.take(Deed::Say(text.into())),
+            Msg::Use(text) if self.steps().is_some() => self.request(text),
             Msg::Use(text) => self.use_system(text),
             Msg::Deed(deed) => self.take(deed),
             Msg::Event(number, handling) => self.handle(number, handling),
@@ -360,7 +365,7 @@ impl Session {
 
     /// Ends whatever plays or replays by itself: a user who acts stops it.
     fn settle(&mut self) {
-        self.ahead = None;
+        (self.ahead, self.coming) = (None, None);
         (self.walk, self.beat, self.skipped) = (None, None, None);
         self.journey = None;
     }

@@ -4,6 +4,7 @@ use super::{Caption, Notice, Session};
 use kernel::machine::{ActionOffer, EventOffer};
 use kernel::{Figure, Kind, Line, Playhead, Verdict};
 use lab_kit::intake::Fixed;
+use lab_kit::steps::Outcome;
 use std::rc::Rc;
 
 /// Lines of the log that are shown.
@@ -29,6 +30,8 @@ pub struct Reading {
     pub ordinary: Vec<Option<ActionOffer>>,
     /// What stands above the picture.
     pub caption: Caption,
+    /// What has become of the user's latest request, in a run with the three steps.
+    pub outcome: Option<Outcome>,
     /// Numbers read off the state.
     pub figures: Rc<[Figure]>,
     /// The picture in words.
@@ -86,6 +89,7 @@ impl Reading {
         let laws = run.laws().into_iter().zip(run.verdicts());
         let offers = run.offers();
         let data = session.data.as_ref().filter(|_| run.recipe().data.is_some());
+        let outcome = session.outcome();
         Reading {
             playhead: run.playhead(),
             is_at_rest: session.is_at_rest(),
@@ -106,7 +110,8 @@ impl Reading {
             events: offers.events.into(),
             ordinary: session.ordinary_actions(),
             actions: offers.actions.into(),
-            caption: session.caption(),
+            caption: session.caption(outcome.as_ref()),
+            outcome,
             figures: machine.figures().into(),
             summary: session.entry.summary(machine),
             knobs: run.recipe().knobs.as_slice().into(),

@@ -34,6 +34,8 @@ pub enum Part {
     Marks(Ruler, Rc<[Mark]>),
     /// The named recipes, and which of them the recipe is.
     Presets(LabRef, Option<usize>),
+    /// The same without those of a second model, which is neither searched nor measured.
+    SearchedPresets(LabRef, Option<usize>),
     /// What this run is, or what the guide says of it; and whether the page is a frame.
     Guide(LabRef, Rc<guide::Shown>, bool),
     /// Things to try, challenges, and a task about one of these laws.
@@ -118,7 +120,8 @@ fn draw_panel(part: &Part, on: &Callback<Msg>) -> Html {
         Part::Ghosts(ghosts) => timeline::ghost_list(ghosts, on),
         Part::GhostLines(ruler, ghosts) => timeline::ghost_lines(ruler, ghosts, on),
         Part::Marks(ruler, of_run) => timeline::marks(ruler, of_run),
-        Part::Presets(lab, chosen) => presets(*lab, *chosen, on),
+        Part::Presets(lab, chosen) => presets(*lab, *chosen, false, on),
+        Part::SearchedPresets(lab, chosen) => presets(*lab, *chosen, true, on),
         Part::Ordinary(lab, buttons) => ordinary(*lab, buttons, on),
         Part::Actions(buttons) => actions(buttons, on),
         Part::Laws(rows) => laws(rows, on),

@@ -8,6 +8,7 @@
 //! | `lab` | declaration, entry and listing of a lab; presets; users' files |
 //! | `article` | the text of a lesson, and what its sequence diagram shows |
 //! | [`guide`] | stories and challenges |
+//! | `steps` | the three steps of *Play*: a lab's fault, its sentences, and its second model |
 //! | [`check`] | small systems, budgets, counterexamples, grids, trials |
 //! | [`measure`] | formulas and tables of many runs |
 //! | [`question`] | the questions of *Check* and *Many runs* |
@@ -29,6 +30,8 @@ pub mod measure;
 pub mod question;
 #[doc(hidden)]
 pub mod released_names;
+#[doc(hidden)]
+pub mod steps;
 pub mod testing;
 #[cfg(feature = "view")]
 pub mod view;

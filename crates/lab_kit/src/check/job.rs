@@ -3,6 +3,7 @@
 
 use super::findings::{Answer, Count, Counterexample, End, Findings, From, Order};
 use super::words;
+use crate::steps::Second;
 use crate::{Data, Entry};
 use kernel::check::{self, Cut, Finding, Memory, Timing};
 use kernel::link::{self, Carrier, Limits};
@@ -43,6 +44,9 @@ impl Job {
     ) -> Result<Job, String> {
         let mut link =
             link::read(entry.knobs, entry.version, &order.link).map_err(|why| why.to_string())?;
+        if Second::chosen(entry, &link.recipe.knobs).is_some() {
+            return Err(Second::UNSEARCHED.to_owned());
+        }
         let small = entry.small.filter(|_| is_small);
         if let Some(small) = small {
             small.turn(entry, &mut link.recipe.knobs);

@@ -39,7 +39,7 @@ pub use task::{Challenge, Guess, Outcome, Task, name_of};
 #[doc(hidden)]
 pub use text_task::{Decision, Deliberation, Missed, TextJudge};
 pub use usage::Usage;
-pub(crate) use usage::ordinary;
+pub(crate) use usage::{offers, ordinary};
 
 use crate::Source;
 

@@ -42,7 +42,7 @@ pub struct Directions {
     /// The step of its main event.
     pub(super) main: Option<u64>,
     /// After each of these steps, it goes by the clock at a speed, or else by beats.
-    pub(super) speeds: Vec<(u64, Option<f64>)>,
+    pub(crate) speeds: Vec<(u64, Option<f64>)>,
 }
 
 impl Directions {

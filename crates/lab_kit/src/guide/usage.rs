@@ -1,9 +1,10 @@
 //! The ordinary use of a system, which *Play* offers before any fault.
 
 use super::Go;
+use crate::steps::{Second, Steps};
 use crate::{Entry, Lab};
 use kernel::machine::ActionOffer;
-use kernel::{Machine, Run, World};
+use kernel::{Machine, Model, Run, World};
 
 /// What a user ordinarily does with a lab's system.
 #[derive(Clone, Copy, Debug)]
@@ -18,12 +19,13 @@ pub struct Usage {
     pub today: &'static str,
     /// The lab in which this system is used: the words of the link, and the lab's slug.
     pub onward: Option<(&'static str, &'static str)>,
+    pub(crate) steps: Option<&'static Steps>,
 }
 
 impl Usage {
     /// These buttons, and nothing else.
     pub const fn of(buttons: &'static [&'static str]) -> Usage {
-        Usage { buttons, sabotage: &[Go::Sabotage], today: "", onward: None }
+        Usage { buttons, sabotage: &[Go::Sabotage], today: "", onward: None, steps: None }
     }
 
     /// The same with these steps for *Break it*.
@@ -40,12 +42,28 @@ impl Usage {
     pub const fn leading_to(self, words: &'static str, slug: &'static str) -> Usage {
         Usage { onward: Some((words, slug)), ..self }
     }
+
+    pub(crate) const fn second(self) -> Option<Second> {
+        if let Some(steps) = self.steps { steps.second } else { None }
+    }
 }
 
 /// The action of each of a lab's ordinary buttons, where one is possible. It may be one that a search leaves out.
 pub(crate) fn ordinary<L: Lab>(machine: &dyn Machine) -> Vec<Option<ActionOffer>> {
-    let frame = World::<L>::frame(machine, machine.now());
-    let Some(frame) = frame.filter(|_| !L::USAGE.buttons.is_empty()) else { return Vec::new() };
+    let buttons = L::USAGE.buttons;
+    if buttons.is_empty() {
+        return Vec::new();
+    }
+    let second = || (const { L::USAGE.second() }?.ordinary)(machine, buttons);
+    offers::<L>(machine, buttons).or_else(second).unwrap_or_default()
+}
+
+/// The same for a machine of a model, and `None` for one of another.
+pub(crate) fn offers<M: Model>(
+    machine: &dyn Machine,
+    buttons: &[&str],
+) -> Option<Vec<Option<ActionOffer>>> {
+    let frame = World::<M>::frame(machine, machine.now())?;
     let (model, mut menu) = (frame.model, Vec::new());
     model.actions(frame.state, &mut menu);
     model.by_hand(frame.state, &mut menu);
@@ -54,7 +72,7 @@ pub(crate) fn ordinary<L: Lab>(machine: &dyn Machine) -> Vec<Option<ActionOffer>
         let (label, price) = (model.name_action(&menu[nth]), model.price(&menu[nth]));
         ActionOffer { text: texts[nth].clone(), label, price }
     };
-    L::USAGE.buttons.iter().map(|button| find(button, &texts).map(offer)).collect()
+    Some(buttons.iter().map(|button| find(button, &texts).map(offer)).collect())
 }
 
 /// The place of a button's action among the texts of a menu.

@@ -15,6 +15,7 @@ use crate::lab::document;
 use crate::lab::intake::{Data, Intake};
 use crate::measure::formula::Formula;
 use crate::question::Questions;
+use crate::steps::Second;
 #[cfg(feature = "view")]
 use crate::view::lab_view::Below;
 use kernel::machine::ActionOffer;
@@ -376,7 +377,8 @@ impl Entry {
         data: Option<&Data>,
     ) -> Result<Box<dyn Machine>, Unbuildable> {
         let (given, wanted) = (recipe.knobs.len(), self.knobs.len());
-        if given != wanted {
+        // A recipe from before the lab's second model lacks the parameter that chooses it.
+        if given != wanted && given + usize::from(self.usage.second().is_some()) != wanted {
             return Err(Unbuildable::Knobs { given, wanted });
         }
         for (knob, value) in self.knobs.iter().zip(&recipe.knobs) {
@@ -384,6 +386,9 @@ impl Entry {
             if !(low..=high).contains(value) {
                 return Err(Unbuildable::OutOfRange(*knob, *value));
             }
+        }
+        if let Some(second) = Second::chosen(self, &recipe.knobs) {
+            return (second.build)(recipe).map_err(Unbuildable::Refused);
         }
         let document = self.document.zip(recipe.data).and_then(|(key, it)| document::data(key, it));
         let data = match recipe.data {
@@ -590,6 +595,7 @@ fn is_over<L: Lab>(machine: &dyn Machine) -> bool {
 fn summary<L: Lab>(machine: &dyn Machine) -> String {
     World::<L>::frame(machine, machine.now())
         .map(|frame| frame.model.summary(frame.state))
+        .or_else(|| (const { L::USAGE.second() }?.summary)(machine))
         .unwrap_or_default()
 }
 

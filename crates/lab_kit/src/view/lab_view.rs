@@ -112,10 +112,12 @@ pub trait View: Lab {
 
 /// The picture of a machine of this lab.
 pub(crate) fn stage<L: View>(machine: &dyn Machine, scene: &Scene, topic: Option<&str>) -> Html {
-    let Some(frame) = World::<L>::frame(machine, scene.now) else { return Html::default() };
-    let picture = match topic {
-        Some(topic) => L::topic(&frame, scene, topic),
-        None => L::stage(&frame, scene),
+    let picture = match (World::<L>::frame(machine, scene.now), topic) {
+        (Some(frame), Some(topic)) => L::topic(&frame, scene, topic),
+        (Some(frame), None) => L::stage(&frame, scene),
+        (None, _) => const { L::USAGE.second() }
+            .and_then(|it| (it.stage)(machine, scene))
+            .unwrap_or_default(),
     };
     if scene.is_thumb { tag!(div, inert: true).child(picture).into() } else { picture }
 }

@@ -20,6 +20,7 @@ mod scope;
 mod search;
 mod searches;
 mod space_time;
+mod steps;
 mod stories;
 mod tallies;
 mod terms;

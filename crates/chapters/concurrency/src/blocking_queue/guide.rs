@@ -3,7 +3,7 @@
 use super::laws::{IS_FULL, MEMORY_LASTS, NO_DEADLOCK, NOTHING_TWICE, WITHIN_CAPACITY};
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Rest, Sabotage, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{From, Judged, Rest, Sabotage, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Usage, Work,
 };
@@ -222,7 +222,7 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
     &[Work::Count("finished")],
 );
 
-pub(super) const USAGE: Usage = Usage::of(&["put", "get"]).broken_by(&[Sabotage, Do("put")]);
+pub(super) const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["put", "get"]));
 
 pub(super) const PLAY: Play = Play {
     preset: "by-hand",

@@ -47,6 +47,7 @@ mod real;
 pub mod record;
 pub mod ring;
 pub mod state;
+mod steps;
 mod telling;
 #[cfg(test)]
 mod tests;

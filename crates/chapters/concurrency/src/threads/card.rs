@@ -3,6 +3,7 @@
 use kernel::Knob;
 
 use lab_kit::check::grid::Grid;
+use lab_kit::guide::Usage;
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, Preset, Role};
 
@@ -33,6 +34,7 @@ impl Lab for Threads {
         Role::Tagline("Threads against processes, on one job"),
     ];
     const KNOBS: &'static [Knob] = knobs::KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] = &[
         (
             "program",
@@ -61,8 +63,9 @@ impl Lab for Threads {
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         (
-            "Races on a counter",
+            "Threads, processes and races",
             &[
+                "job",
                 "counter-with-a-mutex",
                 "counter-without",
                 "works-on-my-machine",
@@ -109,6 +112,7 @@ impl Lab for Threads {
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("switch off all locks", "Does the counter still add up?");
+    const USAGE: Usage = super::race::STEPS.with(Usage::of(&["run"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
     const GRIDS: &'static [Grid] = grids::GRIDS;

@@ -210,7 +210,7 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "counter-with-a-mutex",
+    preset: "job",
     knob: "sharing",
     tested_by: &[
         (NO_UPDATE_IS_LOST, &[Counted("added", 2)]),
@@ -233,6 +233,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "job",
         "counter-with-a-mutex",
         "counter-without",
         "two-locks-crossed",

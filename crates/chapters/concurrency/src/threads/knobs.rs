@@ -61,5 +61,8 @@ kernel::knobs! {
         minor uneven: u8 = 20, Range::Linear(0, 90), "variation of steps", "%";
         /// How many times each thread adds one to the counter in a round.
         minor additions: u8 = 2, Range::Linear(1, 12), "additions", "per thread";
+        /// Runs one job side by side in one thread, in four threads under a GIL, and in four
+        /// processes, in place of the program. The job computes, or waits for I/O.
+        minor job: u8 = 0, Range::Choice(&["none", "compute", "wait"]), "job in three lanes";
     }
 }

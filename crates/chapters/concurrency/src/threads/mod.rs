@@ -41,6 +41,7 @@ pub mod model;
 mod presets;
 pub mod program;
 mod questions;
+mod race;
 #[cfg(feature = "view")]
 mod real;
 pub mod room;

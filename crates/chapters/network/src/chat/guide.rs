@@ -270,7 +270,7 @@ const SHIELDS: &[Shield] = &[
 pub(super) const SCENARIO: Scenario =
     Scenario::new("people rooms talk latency storing", &[Work::Count("stream")]);
 
-pub(super) const USAGE: Usage = Usage::of(&["say 1", "say 2"]);
+pub(super) const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["say 1", "say 2"]));
 
 pub(super) const PLAY: Play = Play {
     preset: "send",

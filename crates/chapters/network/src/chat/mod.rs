@@ -25,6 +25,7 @@ pub mod replay;
 mod server;
 mod showing;
 pub mod state;
+mod steps;
 mod telling;
 #[cfg(test)]
 mod tests;

@@ -166,6 +166,19 @@ pub(super) fn name_action(action: Action) -> String {
     }
 }
 
+/// What each person writes, in turn.
+const TEXTS: [[&str; 6]; 4] = [
+    ["Pizza at 7?", "No, at 8!", "My treat", "On my way", "I’m here", "See you"],
+    ["I’m hungry", "Sounds good", "Where?", "Running late", "Thanks!", "Bye"],
+    ["Hi all", "Count me in", "Nice", "Who drives?", "Ha ha", "Good night"],
+    ["Hello", "Me too", "Good idea", "One moment", "All right", "Cheers"],
+];
+
+/// The text of a message.
+pub(super) fn text((who, nth): Name) -> &'static str {
+    TEXTS[usize::from(who % 4)][nth.saturating_sub(1) as usize % 6]
+}
+
 /// The picture in one or two sentences.
 pub(super) fn summary(state: &State) -> String {
     let end: u64 = state.logs.iter().map(|log| log.tail().seq).sum();

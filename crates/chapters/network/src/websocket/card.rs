@@ -26,11 +26,12 @@ impl Lab for WebSocket {
         Role::Tagline("The server sends without being asked"),
     ];
     const KNOBS: &'static [Knob] = knobs::KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] =
         &[("way", &["all four", "polling", "long polling", "server-sent events", "WebSocket"])];
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Latency and overhead", &["side-by-side", "chatty", "quiet", "new-connections"]),
+        ("Latency and overhead", &["send", "side-by-side", "chatty", "quiet", "new-connections"]),
         ("Broken connections", &["cut-with-cursor", "cut-without-cursor"]),
         ("Shortest losses", &["between-two-polls", "back-without-a-word", "sent-is-not-heard"]),
     ];
@@ -48,7 +49,7 @@ impl Lab for WebSocket {
     const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) = ("break every connection", "Is any news lost?");
-    const USAGE: Usage = Usage::of(&["news", "word"]);
+    const USAGE: Usage = super::trip::STEPS.with(Usage::of(&["news", "word"]));
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const FAMILIES: &'static [&'static [&'static str]] = metrics::FAMILIES;

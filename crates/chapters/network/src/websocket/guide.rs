@@ -254,7 +254,7 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
 const DISCONNECTED: &[Evidence] = &[Marked("every connection broke")];
 
 pub(super) const PLAY: Play = Play {
-    preset: "side-by-side",
+    preset: "send",
     knob: "poll-every",
     tested_by: &[
         (POLLING, DISCONNECTED),
@@ -273,6 +273,6 @@ pub(super) const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
-    paced: &["between-two-polls", "back-without-a-word", "sent-is-not-heard"],
+    paced: &["send", "between-two-polls", "back-without-a-word", "sent-is-not-heard"],
     ..lesson::GUIDE
 };

@@ -29,6 +29,8 @@ kernel::knobs! {
         /// Show all four transports, or one alone: model checking of one is much faster.
         minor way: u32 = 0,
             Range::Choice(&["all", "polling", "long-polling", "events", "websocket"]), "transport";
+        /// Nobody sends but you, and the picture follows your one message through all four transports.
+        minor by_hand: bool = 0, Range::Switch, "one message, by hand";
     }
 }
 
@@ -37,7 +39,10 @@ pub(super) const KNOBS: &[Knob] = Values::KNOBS;
 impl WebSocket {
     /// The model of these knob values.
     pub(super) fn of(knobs: &[i64]) -> Result<WebSocket, String> {
-        let set = Values::try_read(knobs)?;
+        // The last parameter chooses the lab's second model, and may be left out.
+        let set = Values::try_read(
+            &[knobs, if knobs.len() + 1 == KNOBS.len() { &[0] } else { &[] }].concat(),
+        )?;
         Ok(WebSocket {
             only: set.way.checked_sub(1).and_then(|nth| Way::ALL.get(nth as usize)).copied(),
             news_every: set.news_every,

@@ -38,6 +38,7 @@ mod telling;
 #[cfg(test)]
 mod tests;
 mod trials;
+mod trip;
 #[cfg(feature = "view")]
 mod view;
 pub mod way;

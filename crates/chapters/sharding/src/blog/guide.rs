@@ -5,7 +5,7 @@ use super::laws::{
 };
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Clock, Do, From, Judged, Main, Sabotage, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Clock, Do, From, Judged, Main, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Usage, Work,
 };
@@ -242,7 +242,7 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
 );
 
 pub(super) const USAGE: Usage =
-    Usage::of(&["post 0", "post 1", "home 0"]).broken_by(&[Sabotage, Do("home 0")]);
+    super::steps::STEPS.with(Usage::of(&["post 0", "post 1", "home 0"]));
 
 pub(super) const PLAY: Play = Play {
     preset: "write",

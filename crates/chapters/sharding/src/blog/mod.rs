@@ -46,6 +46,7 @@ mod questions;
 mod shard;
 mod showing;
 pub mod state;
+mod steps;
 mod telling;
 #[cfg(test)]
 mod tests;

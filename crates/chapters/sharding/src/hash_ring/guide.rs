@@ -228,7 +228,8 @@ const SHIELDS: &[Shield] = &[
 pub(super) const SCENARIO: Scenario =
     Scenario::new("shards keys weights lookups points", &[Work::Count("answered")]);
 
-pub(super) const USAGE: Usage = Usage::of(&["remove:50|add:1", "add:50|remove:1"]);
+pub(super) const USAGE: Usage =
+    super::steps::STEPS.with(Usage::of(&["remove:50|add:1", "add:50|remove:1"]));
 
 pub(super) const PLAY: Play = Play {
     preset: "by-hand",

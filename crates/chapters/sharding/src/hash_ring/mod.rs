@@ -42,6 +42,7 @@ mod presets;
 mod property_tests;
 mod questions;
 pub mod shard_file;
+mod steps;
 mod telling;
 #[cfg(test)]
 mod tests;

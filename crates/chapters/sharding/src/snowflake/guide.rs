@@ -201,10 +201,11 @@ const SHIELDS: &[Shield] = &[Shield {
 pub(super) const SCENARIO: Scenario =
     Scenario::new("load skew drift moves clock-bound", &[Work::Count("made")]);
 
-pub(super) const USAGE: Usage = Usage::of(&["ask:0", "burst:5000", "ask:1"])
-    .broken_by(&[Sabotage, Do("ask:0"), Do("ask:1")])
-    .dated("start")
-    .leading_to("Use such ids in a blog", "blog");
+pub(super) const USAGE: Usage = super::steps::STEPS.with(
+    Usage::of(&["ask:0", "burst:5000", "ask:1"])
+        .dated("start")
+        .leading_to("Use such ids in a blog", "blog"),
+);
 
 pub(super) const PLAY: Play = Play {
     preset: "by-hand",

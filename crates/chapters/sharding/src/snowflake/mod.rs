@@ -40,6 +40,7 @@ pub mod overtaking;
 pub mod parameters;
 mod presets;
 mod questions;
+mod steps;
 pub mod telling;
 #[cfg(test)]
 mod tests;

@@ -57,7 +57,7 @@ pub(super) fn unit(layout: &Layout) -> &'static str {
 }
 
 /// Why a worker makes no ids, in the unit of its layout.
-fn cause(layout: &Layout, stall: Stall) -> String {
+pub(super) fn cause(layout: &Layout, stall: Stall) -> String {
     why(stall).replace("tick", unit(layout))
 }
 

@@ -220,7 +220,8 @@ const SHIELDS: &[Shield] = &[
 pub(super) const SCENARIO: Scenario =
     Scenario::new("objects zipf requests changes edges=0", &[Work::Count("served")]);
 
-pub(super) const USAGE: Usage = Usage::of(&["ask 1 1", "ask 4 1", "publish 1"]);
+pub(super) const USAGE: Usage =
+    super::steps::STEPS.with(Usage::of(&["ask 1 1", "ask 4 1", "publish 1"]));
 
 pub(super) const PLAY: Play = Play {
     preset: "ask",

@@ -28,6 +28,7 @@ mod real;
 mod shelf;
 mod showing;
 pub mod state;
+mod steps;
 mod telling;
 #[cfg(test)]
 mod tests;

@@ -252,8 +252,8 @@ const DECIDED: &[Evidence] = &[
     Seen(BLOCKED),
 ];
 
-pub(super) const USAGE: Usage = Usage::of(&["order ramen", "order tacos", "order pizza"])
-    .broken_by(&[Do("order ramen"), Said("votes yes"), Said("votes yes"), Do("crash 0")]);
+pub(super) const USAGE: Usage =
+    super::steps::STEPS.with(Usage::of(&["restart 0|order ramen", "order tacos", "order pizza"]));
 
 pub(super) const PLAY: Play = Play {
     preset: "by-hand",

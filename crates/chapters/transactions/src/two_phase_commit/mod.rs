@@ -46,6 +46,7 @@ mod questions;
 mod real;
 pub mod rules;
 mod showing;
+mod steps;
 mod telling;
 #[cfg(test)]
 mod tests;

@@ -17,7 +17,8 @@ mod wires;
 use super::Chat;
 use super::guide::RACE;
 use super::real::REAL;
-use super::state::{Name, Who};
+use super::state::Who;
+use super::telling::text;
 use kernel::Frame;
 use lab_kit::view::stage::{draw, signs};
 use lab_kit::view::{Scene, View};
@@ -28,14 +29,6 @@ use widgets::diagram::{Canvas, Colour, Rect};
 use widgets::legend::Sign;
 use widgets::tag;
 use yew::Html;
-
-/// What each person writes, in turn.
-const TEXTS: [[&str; 6]; 4] = [
-    ["Pizza at 7?", "No, at 8!", "My treat", "On my way", "I’m here", "See you"],
-    ["I’m hungry", "Sounds good", "Where?", "Running late", "Thanks!", "Bye"],
-    ["Hi all", "Count me in", "Nice", "Who drives?", "Ha ha", "Good night"],
-    ["Hello", "Me too", "Good idea", "One moment", "All right", "Cheers"],
-];
 
 impl View for Chat {
     const STYLE: &'static str = include_str!("../style.css");
@@ -92,9 +85,4 @@ impl View for Chat {
 /// The colour of a person and of their messages.
 const fn colour(who: Who) -> Colour {
     Colour::Owner(who as usize)
-}
-
-/// The text of a message.
-fn text((who, nth): Name) -> &'static str {
-    TEXTS[usize::from(who % 4)][nth.saturating_sub(1) as usize % 6]
 }

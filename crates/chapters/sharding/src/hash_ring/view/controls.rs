@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use lab_kit::view::Field;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -12,7 +11,7 @@ use yew::{
 };
 
 use super::scenery::Scenery;
-use crate::hash_ring::action::{Action, TYPED_KEY_BYTES_MAX};
+use crate::hash_ring::action::Action;
 use crate::hash_ring::members::{NodeId, Shard, WEIGHT_MAX};
 
 /// What the controls need.
@@ -32,18 +31,6 @@ pub fn Controls(props: &ControlsProps) -> Html {
         .child(count_form(&props.act, count))
         .child(shard_form(props, &picked, weight))
         .into()
-}
-
-/// The field in which a key is looked up.
-pub const FIELD: Field =
-    Field { label: "Your key", example: "user:42", button: "Look up", submit: look_up };
-
-fn look_up(key: &str, act: &Callback<String>) -> Result<(), String> {
-    if key.is_empty() || key.len() > TYPED_KEY_BYTES_MAX {
-        return Err(format!("Type a key of 1 to {TYPED_KEY_BYTES_MAX} bytes."));
-    }
-    act.emit(Action::LookUp(key.into()).to_string());
-    Ok(())
 }
 
 /// Adds or removes some shards.

@@ -40,7 +40,7 @@ use crate::hash_ring::members::NodeId;
 use lab_kit::Lab;
 use lab_kit::view::stage::layout::Places;
 use lab_kit::view::stage::{self, Node};
-use lab_kit::view::{Callbacks, Field, Scene, View};
+use lab_kit::view::{Callbacks, Scene, View};
 
 /// A plot below the picture grows no wider, in pixels.
 const PLOT_MAX: u32 = 400;
@@ -54,7 +54,6 @@ impl View for HashRing {
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("s1", colour(1)), ("s2", colour(2)), ("s3", colour(3)), ("s4", colour(4))];
     const POSTER: usize = 4;
-    const FIELD: Option<Field> = Some(controls::FIELD);
 
     fn stage(frame: &Frame<'_, HashRing>, scene: &Scene) -> Html {
         picture(frame, scene, true)

@@ -1,0 +1,111 @@
+//! The three steps of *Play*: write a post, crash its shard, and ask whether a page can lack posts silently.
+
+use super::action::Action;
+use super::fact::{Fact, Page};
+use super::model::Blog;
+use super::state::{Scope, State};
+use super::telling::{self, shard};
+use kernel::{Machine, Tone};
+use lab_kit::measure::numbers::{counted, list};
+use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+
+pub(super) const STEPS: Steps = Steps::new(outcome, fault, "move");
+
+fn fault(script: &mut Script) -> Option<String> {
+    script.settle()?;
+    let frame = script.frame::<Blog>()?;
+    let author = facts(&frame).find_map(|fact| match fact {
+        Fact::Wrote(user, _) => Some(*user),
+        _ => None,
+    });
+    let users = author.into_iter().chain(frame.state.users());
+    let homes = users
+        .map(|user| (user, frame.state.account(user).home, frame.model.user_name(user).to_owned()));
+    Vec::from_iter(homes).into_iter().find_map(|(user, home, name)| {
+        script.attempt(|it| {
+            it.act(&Action::Crash(home).to_string()).and(it.act(&Action::Home(user).to_string()))
+        })?;
+        Some(format!("Crash the shard with {name}’s posts"))
+    })
+}
+
+fn outcome(machine: &dyn Machine) -> Option<Outcome> {
+    let frame = frame::<Blog>(machine)?;
+    let (blog, state) = (frame.model, frame.state);
+    let home = |user| shard(state.account(user).home);
+    facts(&frame).find_map(|fact| {
+        Some(match *fact {
+            Fact::Wrote(user, _) | Fact::HeldBack(user) | Fact::NoIdYet(_, user) | Fact::SentElsewhere(_, user) => {
+                let name = blog.user_name(user);
+                Outcome::pending(&format!("{name}’s post is on its way to {}.", home(user)))
+                    .marking(format!("{name} writes"))
+            }
+            Fact::Acknowledged(user, Some(id)) => {
+                let (name, home) = (blog.user_name(user), home(user));
+                let text = format!(
+                    "{name}’s post is stored on {home}, which holds all of {name}’s posts. That shard made its id, \
+                     {id}, and asked no other."
+                );
+                Outcome::new(Tone::Ok, &text).marking(id.to_string())
+            }
+            Fact::WriteLate(user) => {
+                let (name, home) = (blog.user_name(user), home(user));
+                let text = format!("{name}’s write timed out: {home} did not answer, and no other shard may take it.");
+                Outcome::new(Tone::Lost, &text).marking(format!("{name} writes"))
+            }
+            Fact::Asked { reader, shards, .. } => {
+                let (name, shards) = (blog.user_name(reader), counted(shards.len(), "shard"));
+                Outcome::pending(&format!("The application asks {shards} for {name}’s page."))
+                    .marking(format!("{name}’s timeline"))
+            }
+            Fact::Read(ref page) => read(blog, state, page),
+            Fact::Stored { .. } | Fact::Archived(..) | Fact::Acknowledged(_, None) => return None,
+            _ => Outcome::of_change(&telling::say(blog, fact), "Read a timeline."),
+        })
+    })
+}
+
+fn read(blog: &Blog, state: &State, page: &Page) -> Outcome {
+    let reader = blog.user_name(page.reader);
+    let title = match page.scope {
+        Scope::Home => format!("{reader}’s timeline"),
+        Scope::User(author) => format!("The page with {}’s posts", blog.user_name(author)),
+    };
+    let posts = |count: usize| counted(count as u64, "post");
+    let (tone, text) = if !page.silent.is_empty() {
+        let silent = list(&Vec::from_iter(page.silent.iter().map(shard)));
+        let is_wanted = |user: &u8| match page.scope {
+            Scope::Home => *user == page.reader || state.account(page.reader).follows.has(*user),
+            Scope::User(author) => *user == author,
+        };
+        let authors = state
+            .users()
+            .filter(is_wanted)
+            .filter(|user| page.silent.has(state.account(*user).home));
+        let authors = list(&Vec::from_iter(authors.map(|user| blog.user_name(user).to_owned())));
+        let whose = if authors.is_empty() {
+            "some posts".to_owned()
+        } else {
+            format!("the posts of {authors}")
+        };
+        let rest = match page.rows.len() {
+            0 => String::new(),
+            count => format!(" The other shards still deliver {}.", posts(count)),
+        };
+        (Tone::Lost, format!("lacks {whose}: {silent} did not answer.{rest}"))
+    } else if !page.missing.is_empty() {
+        (Tone::Lost, format!("lacks {}, though every shard answered.", posts(page.missing.len())))
+    } else if !page.repeated.is_empty() {
+        (Tone::Lost, format!("repeats {} of an earlier page.", posts(page.repeated.len())))
+    } else {
+        let shards = counted(page.shards, "shard");
+        (
+            Tone::Ok,
+            format!(
+                "shows {}. The application asked {shards}, and merged the answers by id.",
+                posts(page.rows.len())
+            ),
+        )
+    };
+    Outcome::new(tone, &[&title, " ", &text].concat()).marking(title)
+}

@@ -1,0 +1,90 @@
+//! The three steps of *Play*: make an id, give two workers one worker id, and ask what else can repeat an id.
+
+use super::action::Action;
+use super::fact::{Fact, Made};
+use super::issuing::waiting;
+use super::model::Snowflake;
+use super::telling::{self, letter, ms, worker};
+use kernel::{Frame, Machine, Span, Tone};
+use lab_kit::Lab;
+use lab_kit::measure::numbers::counted;
+use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+
+pub(super) const STEPS: Steps = Steps::new(outcome, fault, "duplicate");
+
+fn fault(script: &mut Script) -> Option<String> {
+    script.settle()?;
+    let frame = script.frame::<Snowflake>()?;
+    let mistake @ Action::Number(other, _) = frame.model.sabotage(frame.state)? else {
+        return None;
+    };
+    for action in [mistake, Action::Ask(0), Action::Ask(other)] {
+        script.act(&action.to_string())?;
+    }
+    Some(format!("Give {} the worker id of A", letter(other)))
+}
+
+fn outcome(machine: &dyn Machine) -> Option<Outcome> {
+    let frame = frame::<Snowflake>(machine)?;
+    let fact = facts(&frame).find(|fact| !matches!(fact, Fact::Resumed { .. }))?;
+    if let Some((at, stall)) =
+        (0..).zip(&frame.state.workers).find_map(|(at, it)| Some((at, it.stall?)))
+    {
+        let (requests, why) =
+            (counted(waiting(frame.state), "request"), telling::cause(&frame.model.layout, stall));
+        return Some(Outcome::pending(&format!("{} holds back {requests}: {why}.", worker(at))));
+    }
+    Some(match fact {
+        Fact::Made(made) => of_id(&frame, made).marking(made.id.to_string()),
+        Fact::Refused { worker: at, .. } => {
+            let text = "refused your request. Its clock is behind its last id, so a new id might repeat an old one.";
+            Outcome::new(Tone::Wait, &[&worker(*at), " ", text].concat())
+        }
+        _ => Outcome::of_change(&telling::say(frame.model, fact), "Make an id."),
+    })
+}
+
+fn of_id(frame: &Frame<'_, Snowflake>, made: &Made) -> Outcome {
+    let (maker, Made { id, parts, .. }) = (worker(made.worker), made);
+    let (number, sequence) = (parts.worker, parts.sequence);
+    let tick = telling::unit(&frame.model.layout);
+    let is_shared =
+        frame.state.workers.iter().filter(|it| u64::from(it.number) == number).count() > 1;
+    let (tone, text) = match made.twin {
+        Some(twin) if twin != made.worker => (
+            Tone::Lost,
+            format!(
+                "Workers {} and {} made the same id, {id}. Both have worker id {number}, so within one {tick} \
+                 nothing tells their ids apart.",
+                letter(twin),
+                letter(made.worker)
+            ),
+        ),
+        Some(_) => (
+            Tone::Lost,
+            format!("{maker} made the id {id} a second time: it reused a {tick} of its clock."),
+        ),
+        None if made.waited > Span::ZERO => (
+            Tone::Ok,
+            format!(
+                "{maker} answered every request, but some had to wait {} for the next {tick}. The last id \
+                 is {id}.",
+                ms(made.waited.as_micros() as i64)
+            ),
+        ),
+        None if is_shared => (
+            Tone::Wait,
+            format!(
+                "{maker} made your id, {id}. It is new, but only by luck: two workers have worker id {number}."
+            ),
+        ),
+        None => (
+            Tone::Ok,
+            format!(
+                "{maker} made your id, {id}, from its clock, worker id {number} and sequence {sequence}. It asked \
+                 no other machine."
+            ),
+        ),
+    };
+    Outcome::new(tone, &text)
+}

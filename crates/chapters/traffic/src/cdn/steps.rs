@@ -1,0 +1,123 @@
+//! The three steps of *Play*: ask for a picture, crash its edge, and ask whether a visitor can see an old version.
+
+use super::action::Action;
+use super::fact::{Fact, Got};
+use super::message::{End, Event, How};
+use super::model::Cdn;
+use super::telling::{self, ms, object, person, site};
+use kernel::{Frame, Machine, Tone};
+use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+
+pub(super) const STEPS: Steps = Steps::new(outcome, fault, "old");
+
+fn answers<'a>(frame: &Frame<'a, Cdn>) -> impl Iterator<Item = &'a Got> + use<'a> {
+    facts(frame).filter_map(|fact| if let Fact::Got(got) = fact { Some(got) } else { None })
+}
+
+fn fault(script: &mut Script) -> Option<String> {
+    script.settle()?;
+    let frame = script.frame::<Cdn>()?;
+    let (who, wanted) = answers(&frame).next().map_or((0, 0), |got| (got.who, got.object));
+    let (crash, label) = match frame.model.nearest(frame.state, who / 2) {
+        End::Site(edge) => {
+            (Action::Kill(edge), format!("Crash the edge in {}", site(frame.model, edge)))
+        }
+        _ => (Action::Down, "Crash the origin".to_owned()),
+    };
+    script.act(&crash.write())?;
+    script.act(&Action::Ask(who, wanted).write())?;
+    Some(label)
+}
+
+fn outcome(machine: &dyn Machine) -> Option<Outcome> {
+    let frame = frame::<Cdn>(machine)?;
+    let request = frame.agenda.iter().find_map(|booked| match &booked.event {
+        Event::Asked(_, guest) | Event::Told(_, guest, _) => Some(&guest.request),
+        _ => None,
+    });
+    if let Some(request) = request {
+        let (who, what) = (person(request.who), object(request.object));
+        return Some(
+            Outcome::pending(&format!("{who}’s request for {what} is on its way.")).marking(who),
+        );
+    }
+    facts(&frame).find_map(|fact| {
+        Some(match *fact {
+            Fact::Got(ref got) => answered(&frame, got).marking(person(got.who)),
+            Fact::Failed(who, what) => {
+                let (who, what) = (person(who), object(what));
+                let text = format!(
+                    "{who} did not get {what}: the origin is down, and no edge had a usable copy."
+                );
+                Outcome::new(Tone::Lost, &text).marking(who)
+            }
+            Fact::Published(..) => Outcome::of_change(
+                &telling::say(frame.model, fact),
+                "No edge is told, so an old copy stays until its TTL ends. Ask for it.",
+            ),
+            Fact::Fetched { .. }
+            | Fact::Joined(..)
+            | Fact::Warm(_)
+            | Fact::Loaded(..)
+            | Fact::Unanswered(_)
+            | Fact::Evicted(..) => return None,
+            _ => Outcome::of_change(&telling::say(frame.model, fact), "Ask for the picture."),
+        })
+    })
+}
+
+fn answered(frame: &Frame<'_, Cdn>, got: &Got) -> Outcome {
+    let (model, state, region) = (frame.model, frame.state, got.who / 2);
+    let (who, what, took) = (person(got.who), object(got.object), ms(got.took));
+    let source = match model.nearest(state, region) {
+        End::Site(edge) => format!("the edge in {}", site(model, edge)),
+        _ => "the origin".to_owned(),
+    };
+    let newest =
+        state.items.iter().find(|item| item.object == got.object).map_or(0, |item| item.version);
+    let upstream = if model.has_shield { "through the shield" } else { "from the origin" };
+    let (tone, text) = match got.how {
+        _ if region < model.edges && !state.site(region).is_up => {
+            let before = answers(frame).skip(1).find(|it| it.who == got.who && it.took < got.took);
+            let before = before
+                .map(|it| format!(", and not {} ms as before", ms(it.took)))
+                .unwrap_or_default();
+            let home = site(model, region);
+            let text = format!(
+                "{home} is down, but {who} still got {what}: {source} took over. That took {took} ms{before}."
+            );
+            (Tone::Wait, text)
+        }
+        _ if got.version < newest => {
+            let (seen, newest) = (got.version + 1, newest + 1);
+            let text = format!(
+                "{who} got the old version {seen} of {what} in {took} ms. The origin has version {newest}, but \
+                 {source} served a cached copy."
+            );
+            (Tone::Wait, text)
+        }
+        How::Hit => (
+            Tone::Ok,
+            format!(
+                "A hit: {who} got {what} in {took} ms, from the copy at {source}. The origin was not asked."
+            ),
+        ),
+        How::Miss | How::Collapsed => (
+            Tone::Ok,
+            format!(
+                "A miss: {who} waited {took} ms for {what}, because {source} had to fetch it {upstream}. Ask again."
+            ),
+        ),
+        How::Revalidated => (
+            Tone::Ok,
+            format!(
+                "{who} got {what} in {took} ms. The copy at {source} had expired, and was revalidated."
+            ),
+        ),
+        How::Stale => (
+            Tone::Wait,
+            format!("{who} got {what} in {took} ms, from an expired copy at {source}."),
+        ),
+    };
+    Outcome::new(tone, &text)
+}

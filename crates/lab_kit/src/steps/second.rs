@@ -1,0 +1,81 @@
+//! A lab's second model, for actions that its released types cannot take.
+//!
+//! It is chosen by the lab's last parameter, whose default is 0. It calls the rules of the first model, and copies
+//! none. Only *Play* shows it: it is neither searched nor measured.
+
+use super::{Steps, frame};
+use crate::Entry;
+use kernel::machine::ActionOffer;
+use kernel::world::Searcher;
+use kernel::{Machine, Model, Nature, Recipe, World};
+
+/// A model that stands in for a lab's own in *Play*.
+pub trait SecondModel: Model {
+    /// The keys of the parameters that it follows, the main one first.
+    const KNOBS: &'static [&'static str];
+
+    /// The model of these values of all the lab's parameters.
+    ///
+    /// # Errors
+    /// When the values do not go together.
+    fn build(knobs: &[i64]) -> Result<Self, String>;
+
+    /// The picture in one or two sentences.
+    fn summary(&self, state: &Self::State) -> String;
+
+    /// The picture.
+    #[cfg(feature = "view")]
+    fn stage(_frame: &kernel::Frame<'_, Self>, _scene: &crate::view::Scene) -> yew::Html {
+        yew::Html::default()
+    }
+}
+
+type Build = fn(&Recipe) -> Result<Box<dyn Machine>, String>;
+
+/// A [`SecondModel`] without its type.
+#[derive(Clone, Copy, Debug)]
+pub struct Second {
+    /// See [`SecondModel::KNOBS`].
+    pub knobs: &'static [&'static str],
+    pub(crate) build: Build,
+    pub(crate) summary: fn(&dyn Machine) -> Option<String>,
+    pub(crate) ordinary: fn(&dyn Machine, &[&str]) -> Option<Vec<Option<ActionOffer>>>,
+    is_model_of: fn(&dyn Machine) -> bool,
+    #[cfg(feature = "view")]
+    pub(crate) stage: fn(&dyn Machine, &crate::view::Scene) -> Option<yew::Html>,
+}
+
+impl Second {
+    /// Why a search of it does not begin.
+    pub const UNSEARCHED: &str =
+        "this run only shows one request: choose another preset to check it";
+
+    /// That of a model.
+    pub const fn of<M: SecondModel>() -> Second {
+        Second {
+            knobs: M::KNOBS,
+            build: |recipe| Ok(Box::new(Second::world(M::build(&recipe.knobs)?, recipe.seed))),
+            summary: |machine| frame::<M>(machine).map(|it| it.model.summary(it.state)),
+            ordinary: crate::guide::offers::<M>,
+            is_model_of: |machine| frame::<M>(machine).is_some(),
+            #[cfg(feature = "view")]
+            stage: |machine, scene| Some(M::stage(&World::frame(machine, scene.now)?, scene)),
+        }
+    }
+
+    /// A world that only runs. Naming its search would load that with the picture.
+    pub fn world<M: Model>(model: M, seed: u64) -> World<M> {
+        let unsearched: Searcher = |_, _, _| unreachable!("this world only runs");
+        World::searched_by(model, seed, Nature::default(), unsearched)
+    }
+
+    /// The second model of a lab, where these values of its parameters choose it.
+    pub fn chosen(entry: &Entry, knobs: &[i64]) -> Option<Second> {
+        let value = knobs.get(entry.knobs.len().checked_sub(1)?)?;
+        Steps::of(entry)?.second.filter(|_| *value != 0)
+    }
+
+    pub(super) fn runs(&self, machine: &dyn Machine) -> bool {
+        (self.is_model_of)(machine)
+    }
+}

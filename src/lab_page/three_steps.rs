@@ -1,0 +1,192 @@
+//! The three steps of *Play*: use it, break it, prove it. Between them stands what became of the user's request.
+
+use super::{LabPage, PageMsg};
+use crate::guide::Mode;
+use crate::panels::own_input::ValueButton;
+use crate::session::{Msg, Session};
+use crate::share::Wanted;
+use crate::shell::progress::{self, Progress};
+use crate::ui::hear::on_click;
+use crate::ui::still::Part;
+use crate::ui::tab_row::Tab;
+use crate::ui::words::truth;
+use kernel::{Tone, Verdict};
+use lab_kit::released_names::label;
+use lab_kit::steps::{Outcome, Second, Steps, Switch};
+use widgets::tag;
+use widgets::tag::Tag;
+use yew::prelude::*;
+
+/// One of the three.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Step {
+    Use,
+    Break,
+    Prove,
+}
+
+/// Which steps the user has taken on this visit.
+#[derive(Default)]
+pub(super) struct Taken([bool; 3]);
+
+impl Taken {
+    /// The index of the step that has the accent colour.
+    pub(super) fn next(&self) -> Option<usize> {
+        self.0.iter().position(|is_taken| !is_taken)
+    }
+}
+
+impl LabPage {
+    /// Ticks a step, and counts it towards the learner's path.
+    pub(super) fn tick(&mut self, ctx: &Context<Self>, step: Step) {
+        let lab = ctx.props().lab;
+        if Steps::of(&lab).is_some() && !std::mem::replace(&mut self.taken.0[step as usize], true) {
+            Progress::of(lab.card.slug).note(lab.card.slug, progress::STEPS[step as usize]);
+        }
+    }
+
+    /// Does what a reading of the session needs first, in a lab with the steps.
+    pub(super) fn prepare(&mut self) {
+        self.stand_in_for_second_model();
+        let is_shown =
+            |session: &&Session| self.show.tab == Tab::Play && Steps::of(session.entry()).is_some();
+        if let Some(session) = self.session.as_ref().ok().filter(is_shown) {
+            self.show.fault = session.fault_label();
+        }
+    }
+
+    /// Opens *Check* on the lab's question. *Back* returns to the run.
+    pub(super) fn prove(&mut self, ctx: &Context<Self>) {
+        let lab = ctx.props().lab;
+        self.session.iter_mut().for_each(Session::skip_to_outcome);
+        self.tick(ctx, Step::Prove);
+        self.keep_address();
+        self.ask(Steps::of(&lab).and_then(|steps| steps.question_in(&lab)).unwrap_or(0));
+        self.show_tab(ctx, Tab::Check);
+    }
+
+    /// Leads from *For real*, which was the first step, to the second.
+    pub(super) fn break_after_real(&mut self, ctx: &Context<Self>) {
+        self.tick(ctx, Step::Use);
+        self.keep_address();
+        self.stage_for(Tab::Play);
+        self.session.iter_mut().filter(|it| !it.is_by_hand()).for_each(Session::open_play);
+        (self.show.buttons, self.show.is_arranged) = Default::default();
+        self.show_tab(ctx, Tab::Play);
+    }
+
+    /// The parts of the column from the first step to the third.
+    pub(super) fn three_steps(
+        &self,
+        ctx: &Context<Self>,
+        session: &Session,
+        steps: &Steps,
+    ) -> [Html; 4] {
+        let lab = ctx.props().lab;
+        let press = |step: Step| tag!(button, class: (self.taken.next() == Some(step as usize)).then_some("go"));
+        let fault = press(Step::Break)
+            .clicked(on_click(&self.on, Msg::Break))
+            .text(self.show.fault.clone());
+        let question = steps.question_in(&lab).map(|nth| lab.questions.check[nth].text);
+        let prove = press(Step::Prove)
+            .clicked(ctx.link().callback(|_| PageMsg::Prove))
+            .text("Check every execution");
+        let has_sentence = session.is_by_hand() && self.guide.mode() == Mode::Free;
+        [
+            self.step(Step::Use, "Use it").children(self.requests(ctx, session, steps)).into(),
+            self.step(Step::Break, "Break it").child(fault).into(),
+            if has_sentence { self.sentence(ctx).into() } else { self.guide_bar(ctx) },
+            self.step(Step::Prove, "Prove it").child(tag!(p).text(question)).child(prove).into(),
+        ]
+    }
+
+    fn step(&self, step: Step, title: &'static str) -> Tag {
+        let nth = step as usize;
+        let is_taken = self.taken.0[nth];
+        let number = tag!(span, class: "step-number", "aria-hidden": "true").text(if is_taken {
+            "✓"
+        } else {
+            ["1", "2", "3"][nth]
+        });
+        let done = tag!(span, class: "unseen").text(is_taken.then_some(" (done)"));
+        tag!(section, class: "play-step", "data-step": ["use", "break", "prove"][nth], "data-done": is_taken,
+            "aria-current": (self.taken.next() == Some(nth)).then_some("step"))
+        .child(tag!(h2).child(number).child(tag!(span).text(title)).child(done))
+    }
+
+    /// The controls of the first step. A scripted run of a lab with a second model has the way to that model.
+    fn requests(&self, ctx: &Context<Self>, session: &Session, steps: &Steps) -> [Html; 3] {
+        let (lab, knobs) = (ctx.props().lab, &self.show.reading.knobs);
+        let is_offered =
+            steps.second.is_none() || Second::chosen(&lab, &session.run().recipe().knobs).is_some();
+        let own = match (is_offered, steps.field) {
+            (true, Some(_)) => html! { <ValueButton {lab} on={&self.on} /> },
+            (true, None) => Html::default(),
+            (false, _) => tag!(button)
+                .clicked(on_click(&self.on, Msg::Preset(lab.play_preset())))
+                .text(["Start “", lab.presets[lab.play_preset()].label, "”"].concat())
+                .into(),
+        };
+        let switch = steps.switch.filter(|_| is_offered).and_then(|Switch { knob, values }| {
+            let nth = lab.knobs.iter().position(|it| it.key == knob)?;
+            let choice = |(value, name): (i64, &'static str)| {
+                tag!(button, "aria-pressed": truth(knobs.get(nth) == Some(&value)))
+                    .clicked(on_click(&self.on, Msg::Turn(nth, value)))
+                    .text(name)
+            };
+            Some(
+                tag!(div, class: "switch", role: "group", "aria-label": lab.knobs[nth].label)
+                    .children(values.map(choice)),
+            )
+        });
+        [
+            switch.map(Html::from).unwrap_or_default(),
+            self.still(Part::Ordinary(lab, self.show.buttons.clone())),
+            own,
+        ]
+    }
+
+    /// What became of the user's latest request, or else what to try. A screen reader hears each result.
+    fn sentence(&self, ctx: &Context<Self>) -> Tag {
+        let reading = &self.show.reading;
+        let (result, pending) = match &reading.outcome {
+            Some(Outcome { is_final: true, text, .. }) => (Some(text.clone()), None),
+            Some(Outcome { text, .. }) => (None, Some(text.clone())),
+            None => {
+                let lab = ctx.props().lab;
+                let note = lab.presets[if reading.preset.is_some() {
+                    reading.caption.home
+                } else {
+                    lab.play_preset()
+                }]
+                .note;
+                let is_plain = reading.preset.is_some() || reading.caption.done.is_none();
+                (None, if is_plain { Some(note.to_owned()) } else { reading.caption.done.clone() })
+            }
+        };
+        let tone = match reading.outcome.as_ref().map(|it| it.tone) {
+            Some(Tone::Lost) => Some("lost"),
+            Some(Tone::Wait | Tone::Lock) => Some("wait"),
+            Some(Tone::Ok) => Some("ok"),
+            _ => None,
+        };
+        let broken = reading
+            .laws
+            .iter()
+            .find(|law| law.is_listed && matches!(law.verdict, Verdict::Broken(_)));
+        let broken = broken
+            .filter(|_| result.is_some())
+            .map(|law| ["✕ Violated: “", label(law.name), "”"].concat());
+        let share =
+            tag!(button, class: "place", "aria-disabled": result.is_none().then_some("true"))
+                .clicked(ctx.link().callback(|_| PageMsg::Share(Wanted::Link)))
+                .text("Share this");
+        let live = tag!(div, role: "status")
+            .child(tag!(p, class: "result").text(result))
+            .child(tag!(small, class: "tone-lost").text(broken));
+        tag!(div, class: "outcome", "data-tone": tone)
+            .child(live)
+            .child(tag!(p, class: "pending").text(pending))
+            .child(share)
+    }
+}
