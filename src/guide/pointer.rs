@@ -42,7 +42,7 @@ fn place_all() {
     for (mark, look) in [".guide-ring", BUTTON].into_iter().zip(SHOWN.get()) {
         place(mark, look.and_then(find));
     }
-    place(YOURS, REQUEST.with_borrow(|request| request.as_deref().and_then(named)));
+    place(YOURS, REQUEST.with_borrow(|request| request.as_deref().and_then(written)));
 }
 
 fn place(mark: &str, target: Option<Element>) -> Option<()> {
@@ -95,15 +95,18 @@ const PICTURE: &str = ".stage .fit";
 
 pub(super) fn find(look: Look) -> Option<Element> {
     match look {
-        Look::Named(name) => named(name),
+        Look::Named(name) => {
+            first(PICTURE, "[aria-label]:not(svg)", name, |it| it.get_attribute("aria-label"))
+                .or_else(|| written(name))
+        }
         Look::Part(selector) => first(PICTURE, selector, "", |it| it.text_content()),
         _ => None,
     }
 }
 
-fn named(name: &str) -> Option<Element> {
-    first(PICTURE, "[aria-label]:not(svg)", name, |it| it.get_attribute("aria-label"))
-        .or_else(|| first(PICTURE, ":not(:has(:not(tspan, title)))", name, |it| it.text_content()))
+/// The first label whose text begins with these words.
+fn written(words: &str) -> Option<Element> {
+    first(PICTURE, ":not(:has(:not(tspan, title)))", words, |it| it.text_content())
 }
 
 /// The first element in sight that has these words, or else whose words begin so, in any letter case.

@@ -110,16 +110,11 @@ impl LabPage {
         fold("parameters", "Parameters", hint, false).child(settings)
     }
 
-    /// This fold opens by itself when a property is violated, unless the sentence of the three steps says that.
+    /// This fold opens by itself when a property is violated. A second model has none.
     fn invariants(&self, session: &Session) -> Tag {
         let rows = &self.show.reading.laws;
         let (hint, is_violated) = laws::standing(rows);
-        let fold = fold(
-            "invariants",
-            laws::title(rows),
-            Some(hint),
-            is_violated && session.steps().is_none(),
-        );
+        let fold = fold("invariants", laws::title(rows), Some(hint), is_violated);
         if session.is_second_model() { tag!(div) } else { fold.child(self.laws()) }
     }
 

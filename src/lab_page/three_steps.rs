@@ -83,12 +83,12 @@ impl LabPage {
         steps: &Steps,
     ) -> [Html; 4] {
         let lab = ctx.props().lab;
-        let press = |step: Step| tag!(button, class: (self.taken.next() == Some(step as usize)).then_some("go"));
-        let fault = press(Step::Break)
+        let class = |step: Step| (self.taken.next() == Some(step as usize)).then_some("go");
+        let fault = tag!(button, class: class(Step::Break), "aria-label": ["Break it: ", &self.show.fault].concat())
             .clicked(on_click(&self.on, Msg::Break))
             .text(self.show.fault.clone());
         let question = steps.question_in(&lab).map(|nth| lab.questions.check[nth].text);
-        let prove = press(Step::Prove)
+        let prove = tag!(button, class: class(Step::Prove))
             .clicked(ctx.link().callback(|_| PageMsg::Prove))
             .text("Check every execution");
         let has_sentence = session.is_by_hand() && self.guide.mode() == Mode::Free;
@@ -119,8 +119,14 @@ impl LabPage {
         let (lab, knobs) = (ctx.props().lab, &self.show.reading.knobs);
         let is_offered =
             steps.second.is_none() || Second::chosen(&lab, &session.run().recipe().knobs).is_some();
+        let is_stuck =
+            session.is_by_hand() && self.show.reading.ordinary.iter().all(Option::is_none);
         let own = match (is_offered, steps.field) {
             (true, Some(_)) => html! { <ValueButton {lab} on={&self.on} /> },
+            (true, None) if is_stuck => tag!(button)
+                .clicked(on_click(&self.on, Msg::Preset(lab.play_preset())))
+                .text("Start again")
+                .into(),
             (true, None) => Html::default(),
             (false, _) => tag!(button)
                 .clicked(on_click(&self.on, Msg::Preset(lab.play_preset())))

@@ -80,6 +80,8 @@ pub struct Session {
     stretch: Time,
     pacing: Pacing,
     is_by_events: bool,
+    /// Whether the user has chosen a speed by the clock for this run.
+    has_own_speed: bool,
     beat: Option<Playing>,
     skipped: Option<Span>,
     /// How long the run has played since the user did something, in milliseconds.
@@ -128,6 +130,7 @@ impl Session {
             stretch,
             pacing: Pacing::Clock,
             is_by_events: false,
+            has_own_speed: false,
             beat: None,
             skipped: None,
             alone_ms: 0.0,

@@ -49,7 +49,7 @@ impl Session {
         let (entry, machine) = (self.entry, self.run.machine());
         let is_preset = self.is_home || self.starts_idle && self.home == entry.play_preset();
         let is_named = is_preset && entry.guide.paced.contains(&entry.presets[self.home].key);
-        (self.speed, self.alone_ms) = (suited(entry, machine), 0.0);
+        (self.speed, self.alone_ms, self.has_own_speed) = (suited(entry, machine), 0.0, false);
         self.stretch = first_stretch(machine, self.speed);
         self.is_by_events = match self.pacing {
             Pacing::Clock => false,
@@ -60,7 +60,8 @@ impl Session {
 
     pub(super) fn set_speed(&mut self, index: usize) {
         (self.is_by_events, self.beat, self.skipped) = (index >= BY_EVENTS, None, None);
-        if !self.is_by_events {
+        self.has_own_speed = !self.is_by_events;
+        if self.has_own_speed {
             self.speed = index;
         }
     }

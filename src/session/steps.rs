@@ -117,7 +117,7 @@ impl Session {
             let first = self.run.playhead();
             self.sought(|run| run.seek_playhead(last));
             self.replay(&steps.directions(first, &self.run));
-            self.coming = Some(coming);
+            (self.coming, self.is_by_events) = (Some(coming), !self.has_own_speed);
         }
     }
 }

@@ -415,3 +415,27 @@ fn break_it_skips_ahead_to_its_moment_but_never_back() {
     assert!(moment > 2);
     assert_eq!((broken_after(1), broken_after(moment + 2)), (moment, moment + 3));
 }
+
+/// The time in which a session shows what it has to show, in milliseconds.
+fn shown_ms(session: &mut Session) -> f64 {
+    let frames =
+        (0..).take_while(|_| session.is_active() && (session.frame(20.0, &|| true) | true));
+    20.0 * frames.take(10_000).count() as f64
+}
+
+#[test]
+fn each_request_and_each_fault_is_shown_within_five_seconds() {
+    for entry in lab_list::entries() {
+        let Some(steps) = lab_kit::steps::Steps::of(entry) else { continue };
+        let mut session = Session::new(entry).expect("it opens").with_pacing(Pacing::Presets);
+        session.open_play();
+        let buttons = session.reading().ordinary.into_iter().flatten().map(|it| it.text);
+        let own = steps.field.map(|field| (field.action)(field.example).expect("the example fits"));
+        for msg in buttons.chain(own).map(Msg::Use).chain([Msg::Break]) {
+            session.apply(msg);
+            let (ms, reading) = (shown_ms(&mut session), session.reading());
+            assert!(ms <= 5_000.0, "{}: {ms} ms", entry.card.slug);
+            assert!(reading.outcome.is_some_and(|it| it.is_final) && reading.notices.is_empty());
+        }
+    }
+}

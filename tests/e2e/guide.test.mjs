@@ -36,7 +36,7 @@ test("a story plays to its stop, is a link, plays on, is left for Play, and is r
   await page.waitForURL(/\?story=[4-7]$/);
   await press(page, "Play on from here");
   await page.getByRole("tab", { name: "Play", selected: true }).waitFor();
-  await press(page, "Break it");
+  await page.getByRole("button", { name: "Break it" }).click();
   await page.waitForURL(/cues=/);
   assert.doesNotMatch(page.url(), /story/);
   await tab(page, "Story");
@@ -74,7 +74,7 @@ test("Break it says what protected the system, and offers to remove that", async
   const { page, close } = await newTab(STILL);
   await openLab(page, site, "story=3", LAB);
   await press(page, "Play on from here");
-  await press(page, "Break it");
+  await page.getByRole("button", { name: "Break it" }).click();
   await says(page, "No property is violated.");
   await page.locator(".guide button.plain").click();
   await says(page, "”: violated.");

@@ -82,7 +82,7 @@ test("everything on a lab's page is reached by keyboard and has a name", async (
   }
   assert.deepEqual(names.filter((name) => name.startsWith("nameless")), []);
   for (const wanted of ["Skip to the content", "Copy link", "Menu", "Play", "Step", "Break it", "Shards", "Seed"]) {
-    assert.ok(names.includes(wanted), `${wanted} is not among ${names.join(", ")}`);
+    assert.ok(names.some((name) => name.split(":")[0] === wanted), `${wanted} is not among ${names.join(", ")}`);
   }
   await close();
 });

@@ -88,7 +88,7 @@ test("Next makes the gesture for the reader, and stays at the stop", async () =>
 
 test("Break it happens at its moment, however early it is pressed", async () => {
   await openLab(page, site, "tab=play", "two-phase-commit");
-  await page.getByRole("button", { name: "Break it", exact: true }).click();
+  await page.getByRole("button", { name: "Break it" }).click();
   await page.getByLabel(/^Coordinator: ✕ crashed/).waitFor();
   await page.getByLabel(/Service: ◷ in doubt/).first().waitFor();
 });

@@ -47,7 +47,7 @@ for (const [nth, slug] of LABS.entries()) {
     }
     await both((page) => tab(page, /^Play$/i));
     for (let action = 0; action < 3; action += 1) {
-      await both((page) => page.locator(".side .ordinary button:enabled").first().click());
+      await both((page) => page.locator(".side :is(.ordinary, .own-input) button:enabled").first().click());
       await same(".side, .transport");
     }
     await both((page) => tab(page, /^Lesson$/i).then(() => loaded(page)));

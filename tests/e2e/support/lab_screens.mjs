@@ -134,13 +134,16 @@ async function playWide(page) {
 async function breakOnPhone(page) {
   // A board stays in sight, and has its player below the sheet of steps.
   await page.locator(".wb-time + .transport").evaluateAll((players) => players[0]?.scrollIntoView({ block: "end" }));
-  const controls = ["Copy link", "Menu", "Play", "Break it"].map((name) => button(page, name));
-  for (const part of [...controls, page.locator(".stage .fit")]) {
+  // With the three steps, the player stands below them.
+  const hasSteps = (await page.locator(".play-step").count()) > 0;
+  const controls = ["Copy link", "Menu", ...(hasSteps ? [] : ["Play"])].map((name) => button(page, name));
+  const fault = page.getByRole("button", { name: /^Break it($|:)/ });
+  for (const part of [...controls, fault, page.locator(".stage .fit")]) {
     const { x, y, width, height } = await boxOf(part);
     assert.ok(x + width <= 390 && y + height <= 844, `${part}`);
   }
   const before = await places(page);
-  await button(page, "Break it").click();
+  await fault.click();
   await page.locator(".run-caption", { hasText: /Step \d+: \S/ }).waitFor();
   assert.deepEqual(await places(page), before);
 }

@@ -4,7 +4,7 @@
 //! none. Only *Play* shows it: it is neither searched nor measured.
 
 use super::{Steps, frame};
-use crate::Entry;
+use crate::{Entry, Preset};
 use kernel::machine::ActionOffer;
 use kernel::world::Searcher;
 use kernel::{Machine, Model, Nature, Recipe, World};
@@ -73,6 +73,14 @@ impl Second {
     pub fn chosen(entry: &Entry, knobs: &[i64]) -> Option<Second> {
         let value = knobs.get(entry.knobs.len().checked_sub(1)?)?;
         Steps::of(entry)?.second.filter(|_| *value != 0)
+    }
+
+    /// The presets of a lab that run its own model.
+    pub fn other_presets(entry: &Entry) -> impl Iterator<Item = &'static Preset> + use<'_> {
+        entry
+            .presets
+            .iter()
+            .filter(|preset| Second::chosen(entry, &entry.recipe(preset).knobs).is_none())
     }
 
     pub(super) fn runs(&self, machine: &dyn Machine) -> bool {

@@ -51,6 +51,7 @@ fn main() {
         scope::tests(),
         search::tests(),
         space_time::tests(),
+        steps::tests(),
         stories::tests(),
         tallies::tests(),
         terms::tests(),

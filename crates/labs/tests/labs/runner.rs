@@ -12,13 +12,16 @@ pub static ARGUMENTS: LazyLock<Arguments> = LazyLock::new(Arguments::from_args);
 
 /// Lists a module's tests, each behind the labs that it is about:
 ///
-/// - `each_lab` and `searched_lab` call the function with each lab's entry.
+/// - `each_lab`, `searched_lab` and `lab_with_steps` call the function with each lab's entry.
 /// - A slug runs it once, as a test of that lab.
 /// - `all_labs` runs it once, as a test of no single lab.
 macro_rules! tests {
     (@ each_lab $test:ident) => { crate::runner::each(tests!(@name $test), |_| true, $test) };
     (@ searched_lab $test:ident) => {
         crate::runner::each(tests!(@name $test), |entry| entry.card.check.is_some(), $test)
+    };
+    (@ lab_with_steps $test:ident) => {
+        crate::runner::each(tests!(@name $test), |entry| lab_kit::steps::Steps::of(entry).is_some(), $test)
     };
     (@ all_labs $test:ident) => { vec![crate::runner::named("all", tests!(@name $test), $test)] };
     (@ $slug:literal $test:ident) => {

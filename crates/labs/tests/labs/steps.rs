@@ -5,8 +5,8 @@ use lab_kit::Entry;
 use lab_kit::steps::{Outcome, Steps};
 
 tests! {
-    each_lab: the_fault_keeps_the_run_and_a_link_has_its_sentence;
-    each_lab: any_presses_under_any_parameters_end_in_a_sentence;
+    lab_with_steps: the_fault_keeps_the_run_and_a_link_has_its_sentence;
+    lab_with_steps: any_presses_under_any_parameters_end_in_a_sentence;
 }
 
 /// A user of a lab's three steps.
@@ -34,26 +34,26 @@ impl User {
         let outcome = (self.steps.outcome)(self.run.machine())
             .unwrap_or_else(|| panic!("no sentence: {link}"));
         assert!(outcome.is_final && outcome.text.ends_with('.'), "{outcome:?}: {link}");
-        println!("{} SAYS {}", self.entry.card.slug, outcome.text);
+        note!("{}: {}", self.entry.card.slug, outcome.text);
         outcome
     }
 
     fn request(&mut self, action: &str) -> Outcome {
-        println!("{} DOES {action}", self.entry.card.slug);
+        note!("{} > {action}", self.entry.card.slug);
         self.run.take(Deed::Say(action.into())).expect(action);
         self.finish()
     }
 
     fn break_it(&mut self) -> Option<Outcome> {
         let fault = self.steps.fault_at(self.entry, self.run.machine())?;
-        println!("{} DOES {}", self.entry.card.slug, fault.label);
+        note!("{} > {}", self.entry.card.slug, fault.label);
         fault.take(&mut self.run).expect(&fault.label);
         Some(self.finish())
     }
 }
 
 fn the_fault_keeps_the_run_and_a_link_has_its_sentence(entry: &'static Entry) {
-    let Some(start) = User::of(entry, entry.play.preset) else { return };
+    let start = User::of(entry, entry.play.preset).unwrap();
     assert!(entry.waits_for_user(start.run.machine()) && start.steps.question_in(entry).is_some());
     assert_eq!((start.steps.outcome)(start.run.machine()), None);
     assert!(start.steps.fault_at(entry, start.run.machine()).is_some());
@@ -76,9 +76,6 @@ fn the_fault_keeps_the_run_and_a_link_has_its_sentence(entry: &'static Entry) {
 }
 
 fn any_presses_under_any_parameters_end_in_a_sentence(entry: &'static Entry) {
-    if Steps::of(entry).is_none() {
-        return;
-    }
     let mut chance = 0x2545_f491_4f6c_dd1d_u64;
     let mut below = move |bound: usize| {
         chance = chance.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
@@ -96,7 +93,7 @@ fn any_presses_under_any_parameters_end_in_a_sentence(entry: &'static Entry) {
         else {
             continue;
         };
-        println!("{} SCENE {scene}", entry.card.slug);
+        note!("{} from {scene}", entry.card.slug);
         for _ in 0..7 {
             let requests = user.requests("my value");
             match requests.get(below(requests.len() + 1)) {

@@ -135,7 +135,7 @@ fn stuck(frame: &Frame<'_, BlockingQueue>, dead: Thread) -> Outcome {
 }
 
 fn items(state: &State) -> String {
-    match state.buffers.iter().map(|buffer| buffer.ring.len() as u64).sum() {
+    match state.buffers.iter().map(|buffer| buffer.ring.count.max(0) as u64).sum() {
         0 => "no item".to_owned(),
         count => counted(count, "item"),
     }

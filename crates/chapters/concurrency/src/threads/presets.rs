@@ -71,7 +71,7 @@ lab_kit::presets! { super::knobs::KNOBS;
     "work-after-cancel", "Work after a cancel", "program=lifecycle&mistake=late-work&seed=3",
         "Worker t2 is asked to stop. It agrees, but continues to work.",
         &[(6, 650_000, "cancel:2")];
-    "job", "Threads against processes", "job=compute&cores=4&work=16&seed=3",
+    "job", "Threads against processes", "job=compute&cores=4&work=32&seed=3",
         "A global interpreter lock (GIL), as in Python, lets only one thread compute at a time. Which lane will \
          finish first?";
 }

@@ -318,7 +318,7 @@ fn judge_the_room(run: &Run, place: &str) {
 #[test]
 fn the_room_agrees_with_the_state_whatever_hands_do() {
     let mut seeds = 1_u64;
-    for preset in entry().presets {
+    for preset in lab_kit::steps::Second::other_presets(entry()) {
         for run_as in 0..3 {
             let mut recipe = entry().recipe(preset);
             recipe.knobs[3] = run_as;

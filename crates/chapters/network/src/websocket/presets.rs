@@ -39,7 +39,7 @@ lab_kit::presets! { super::knobs::KNOBS;
          .2klcF2_.2klcF2_.2klcF2",
         "The page sends a frame, and the connection breaks before the frame arrives. Sending had \
          reported no error, and nothing reports one now.";
-    "send", "Send a message", "by-hand=on&seed=1",
+    "send", "Send a message", "by-hand=on&seed=2",
         "The server has a message for the page, which has not asked for it. Which of the four transports will \
          deliver it last?";
 }

@@ -7,7 +7,7 @@ use super::model::Snowflake;
 use super::telling::{self, letter, ms, worker};
 use kernel::{Frame, Machine, Span, Tone};
 use lab_kit::Lab;
-use lab_kit::measure::numbers::counted;
+use lab_kit::measure::numbers::{counted, list};
 use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
 
 pub(super) const STEPS: Steps = Steps::new(outcome, fault, "duplicate");
@@ -48,16 +48,17 @@ fn of_id(frame: &Frame<'_, Snowflake>, made: &Made) -> Outcome {
     let (maker, Made { id, parts, .. }) = (worker(made.worker), made);
     let (number, sequence) = (parts.worker, parts.sequence);
     let tick = telling::unit(&frame.model.layout);
-    let is_shared =
-        frame.state.workers.iter().filter(|it| u64::from(it.number) == number).count() > 1;
+    let namesakes =
+        (0..).zip(&frame.state.workers).filter(|(_, it)| u64::from(it.number) == number);
+    let namesakes = Vec::from_iter(namesakes.map(|(at, _)| letter(at).to_string()));
+    let is_shared = namesakes.len() > 1;
     let (tone, text) = match made.twin {
-        Some(twin) if twin != made.worker => (
+        Some(_) if is_shared => (
             Tone::Lost,
             format!(
-                "Workers {} and {} made the same id, {id}. Both have worker id {number}, so within one {tick} \
-                 nothing tells their ids apart.",
-                letter(twin),
-                letter(made.worker)
+                "{maker} made a duplicate: {id}. Workers {} have the same worker id, so within one {tick} nothing \
+                 tells their ids apart.",
+                list(&namesakes)
             ),
         ),
         Some(_) => (
@@ -67,8 +68,8 @@ fn of_id(frame: &Frame<'_, Snowflake>, made: &Made) -> Outcome {
         None if made.waited > Span::ZERO => (
             Tone::Ok,
             format!(
-                "{maker} answered every request, but some had to wait {} for the next {tick}. The last id \
-                 is {id}.",
+                "{maker} answered every request. It had no ids left for one {tick}, so some waited {}. The last \
+                 id is {id}.",
                 ms(made.waited.as_micros() as i64)
             ),
         ),

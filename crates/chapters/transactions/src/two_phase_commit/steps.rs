@@ -24,7 +24,7 @@ fn fault(script: &mut Script) -> Option<String> {
         script.attempt(|it| it.act(&order.write()).and_then(|()| it.until(is_worst)))
     })?;
     script.act("crash 0")?;
-    Some("Crash the coordinator during an order".to_owned())
+    Some("Crash the coordinator".to_owned())
 }
 
 /// The services that have voted yes and know no decision, each with its order.

@@ -22,8 +22,8 @@ async fn the_origin_gets_a_user_agent() {
     let ground = Ground::new(&[]).await;
     for (query, headers, agent) in [
         ("path=/a", &[][..], "faultline/"),
-        ("path=/b", &["User-Agent: Browser/1"], "Browser/1"),
-        ("path=/c&field=user-agent:Own/2", &["User-Agent: Browser/1"], "Own/2"),
+        ("path=/b", &["User-Agent: Browser/1"], "browser/1"),
+        ("path=/c&field=user-agent:Own/2", &["User-Agent: Browser/1"], "own/2"),
     ] {
         ground.reply(vec![(Duration::ZERO, [HEAD, b"hi"].concat())]);
         assert_eq!(fetch(ground.server.address, query, headers).await.status, 200);

@@ -96,8 +96,9 @@ impl Model for Race {
         let play = |crash| Runner::SHOWN.map(|runner| Lane::play(&self.setup, runner, crash));
         let mut lanes = play(None);
         if action == Action::Crash {
-            let shortest = lanes.iter().map(|lane| lane.took.as_micros()).min();
-            lanes = play(shortest.map(|us| Span::micros(us * 2 / 3)));
+            // Every lane's first worker is still at work then.
+            let ends = lanes.iter().filter_map(|lane| Some(lane.workers[0].last()?.0.as_micros()));
+            lanes = play(ends.min().map(|us| Span::micros(us * 2 / 3)));
         }
         (0..).zip(&lanes).for_each(|(nth, lane)| cx.after(lane.took, End(nth)));
         cx.tell(Fact::Began);

@@ -35,15 +35,13 @@ pub(super) fn of_job(race: &Race, job: Option<&Job>) -> Option<Outcome> {
     }
     let [one, locked, processes] = &*job.lanes;
     if locked.crash.is_some() {
-        let rest = match processes.finished {
-            0 => "The processes were not started yet.".to_owned(),
-            count => format!(
-                "A process crashes alone, so {count} of the 4 processes finished their parts."
-            ),
-        };
+        let rest = format!(
+            "A process crashes alone, so {} of the 4 processes finished their parts.",
+            processes.finished
+        );
+        let threads = if locked.finished == 0 { "all four threads" } else { "the running threads" };
         let text = format!(
-            "One worker crashed, and {} of the 4 threads died: they share one process. {rest}",
-            locked.runner.workers() - locked.finished
+            "One worker crashed, and {threads} died, because they share one process. {rest}"
         );
         return Some(Outcome::new(Tone::Lost, &text));
     }

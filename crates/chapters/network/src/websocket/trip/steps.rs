@@ -45,7 +45,7 @@ pub(super) fn of_trip(Trip { text, record, underway, .. }: &Trip) -> Outcome {
         let why = "The page reconnected without a cursor, so the server did not send it again.";
         (Tone::Lost, format!("The WebSocket broke, and “{text}” is lost. {why}"))
     } else if socket.was_cut() {
-        let why = "The page reconnected and sent its cursor, the last message that it had, so the server sent it again.";
+        let why = "The page reconnected and named the last message that it had, so the server resent the rest.";
         (
             Tone::Wait,
             format!("The WebSocket broke with “{text}” in it, yet it arrived after {took}. {why}"),

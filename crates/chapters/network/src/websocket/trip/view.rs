@@ -91,9 +91,9 @@ impl Lane<'_> {
             .child(self.rect.draw(Fill::Wash.class(Colour::Soft), 8.0))
             .child(label(inner.at(0.0, 0.0), self.way.name()).start().bold().size(size))
             .child(if is_open { wire } else { wire.dashed() }.draw())
-            .children(
-                [0.0, 1.0].map(|end| self.slot(end).draw(Fill::Dashed.class(Colour::Soft), 6.0)),
-            );
+            .children([0.0, 1.0].map(|end| {
+                self.slot(end).inset(2.0, 2.0).draw(Fill::Dashed.class(Colour::Soft), 6.0)
+            }));
         let note = |words: &str, colour| {
             label(inner.at(0.0, 1.0), words)
                 .size(self.canvas.pick(Size::Normal, Size::Small))
