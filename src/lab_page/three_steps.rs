@@ -190,7 +190,7 @@ impl LabPage {
         let live = tag!(div, role: "status")
             .child(tag!(p, class: "result").text(result))
             .child(tag!(small, class: "tone-lost").text(broken));
-        tag!(div, class: "outcome", "data-tone": tone)
+        tag!(div, class: "play-outcome", "data-tone": tone)
             .child(live)
             .child(tag!(p, class: "pending").text(pending))
             .child(share)

@@ -25,7 +25,7 @@ const LABS = {
 };
 
 const button = (page, step) => page.locator(`[data-step=${step}] button:not(.switch *)`).first();
-const says = (page, words) => page.locator(".outcome [role=status] .result", { hasText: words }).waitFor();
+const says = (page, words) => page.locator(".play-outcome [role=status] .result", { hasText: words }).waitFor();
 const current = (page) => page.locator("[aria-current=step]").getAttribute("data-step");
 
 async function assertOnFirstScreen(...locators) {
@@ -44,13 +44,13 @@ for (const [viewport, colorScheme] of [[STILL.viewport, "light"], [{ width: 390,
       await follow(page, `#/lab/${slug}?tab=play`);
       for (const [step, sentence] of [["use", used], ["break", broken]]) {
         assert.equal(await current(page), step);
-        await assertOnFirstScreen(button(page, step), page.locator(".stage .fit"), page.locator(".outcome"));
+        await assertOnFirstScreen(button(page, step), page.locator(".stage .fit"), page.locator(".play-outcome"));
         assert.ok(step === "use" || (await button(page, step).innerText()) === fault, slug);
         await button(page, step).click();
         await says(page, sentence);
       }
       assert.equal(await page.locator(".transport button.go").count(), 0);
-      await assertOnFirstScreen(button(page, "prove"), page.locator(".stage .fit"), page.locator(".outcome"));
+      await assertOnFirstScreen(button(page, "prove"), page.locator(".stage .fit"), page.locator(".play-outcome"));
       assert.deepEqual(await violations(page, ".side"), [], slug);
       const question = await page.locator("[data-step=prove] p").innerText();
       await button(page, "prove").click();
@@ -81,7 +81,7 @@ test("a screen reader hears each result once and no clock, and the picture marks
     }
   });
   await button(page, "use").click();
-  await page.locator(".outcome .pending", { hasText: "under way" }).waitFor();
+  await page.locator(".play-outcome .pending", { hasText: "under way" }).waitFor();
   await page.locator(".yours").waitFor();
   // A press during a request keeps that request.
   await page.getByRole("button", { name: "Order pizza" }).click();
@@ -109,7 +109,7 @@ test("the user's own value stays text, has a limit, and is in the link that Shar
   await field.press("Enter");
   await button(page, "break").click();
   await says(page, `broke with “${text}”`);
-  const sentence = await page.locator(".outcome .result").innerText();
+  const sentence = await page.locator(".play-outcome .result").innerText();
   await page.getByRole("button", { name: "Share this" }).click();
   await page.getByText("Link copied").first().waitFor();
   const reader = await newTab();

@@ -99,7 +99,6 @@ fn a_sequence_diagram_has_the_numbers_of_the_steps_above_it(entry: &'static Entr
 fn the_released_diagram_has_its_steps() {
     let lesson = include_str!("../../../server/tests/released/bca53e20/lesson.md");
     let block = lesson.split("```").find_map(|block| block.strip_prefix("sequence\n")).unwrap();
-    let block = block.split("Caption:").next().unwrap();
     let items = Sequence::read(labs::find("two-phase-commit").unwrap(), block).unwrap().items;
     assert_eq!(Vec::from_iter(items.iter().filter_map(|item| item.number)), ["1", "2", "3"]);
     assert_eq!(items.len(), 11);

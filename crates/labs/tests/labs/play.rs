@@ -4,6 +4,7 @@ use kernel::{Deed, Kind, Range, Run, Span, Time, Verdict};
 use lab_kit::Entry;
 use lab_kit::check::scope::mistakes;
 use lab_kit::guide::{Evidence, Look, Stop, told, verdict};
+use lab_kit::steps::Second;
 
 tests! {
     each_lab: the_opening_is_a_correct_system;
@@ -22,8 +23,13 @@ const STEPS: u64 = 3_000;
 /// The labs without a speed of their own whose pictures are charts that grow. No label in them passes by.
 const CHARTS: [&str; 2] = ["index-pages", "websocket"];
 
-fn opening(entry: &Entry) -> Run {
-    entry.run(entry.play.preset).unwrap()
+/// The run that *Play* opens on. In place of a second model, which `steps` tests, it is that of the first preset.
+pub fn opening(entry: &Entry) -> Run {
+    let run = entry.run(entry.play.preset).unwrap();
+    match Second::chosen(entry, &run.recipe().knobs) {
+        Some(_) => entry.run(entry.presets[0].key).unwrap(),
+        None => run,
+    }
 }
 
 /// The opening, after three presses of its first button if it waits for the user.

@@ -41,18 +41,20 @@ fn has(log: &str, words: &[&str]) {
 }
 
 fn each_ordinary_button_is_offered_soon(entry: &'static Entry) {
-    let mut run = entry.run(entry.play.preset).unwrap();
     let mut missing: Vec<_> = entry.usage.buttons.iter().enumerate().collect();
-    for _ in 0..200 {
-        let offers = entry.ordinary_actions(run.machine());
-        for offer in offers.iter().flatten() {
-            assert!(run.machine().resolve(&offer.text).is_ok(), "{}", offer.text);
+    // With a second model these are two runs.
+    for mut run in [entry.run(entry.play.preset).unwrap(), crate::play::opening(entry)] {
+        for _ in 0..200 {
+            let offers = entry.ordinary_actions(run.machine());
+            for offer in offers.iter().flatten() {
+                assert!(run.machine().resolve(&offer.text).is_ok(), "{}", offer.text);
+            }
+            missing.retain(|(nth, _)| offers[*nth].is_none());
+            if missing.is_empty() {
+                return;
+            }
+            run.advance(Time::END, 1);
         }
-        missing.retain(|(nth, _)| offers[*nth].is_none());
-        if missing.is_empty() {
-            return;
-        }
-        run.advance(Time::END, 1);
     }
     panic!("never offered: {missing:?}");
 }

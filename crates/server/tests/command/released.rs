@@ -187,12 +187,13 @@ fn the_keys_of_assumptions_warnings_and_notes_keep_their_types() {
 #[test]
 fn an_import_takes_the_released_kinds() {
     let traces = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/designs/traces.json");
+    let import = |kind| faultline(&["design", "import", traces, "--kind", &format!("consumer={kind}")], b"");
     for kind in ["service", "database", "cache", "queue", "object-storage", "third-party"] {
-        let done = faultline(&["design", "import", traces, "--kind", &format!("none={kind}")], b"");
-        assert!(!done.err.contains("invalid value"), "{kind}: {}", done.err);
+        let done = import(kind);
+        assert!(!done.err.contains("There is no kind"), "{kind}: {}", done.err);
     }
-    let done = faultline(&["design", "import", traces, "--kind", "none=teapot"], b"");
-    assert!(done.err.contains("invalid value"), "{}", done.err);
+    let done = import("teapot");
+    assert!(done.err.contains("There is no kind “teapot”"), "{}", done.err);
 }
 
 /// These need the engine.
