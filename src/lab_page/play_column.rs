@@ -36,7 +36,7 @@ impl LabPage {
         let folds = tag!(div, class: "folds")
             .child(self.faults(ctx))
             .child(self.parameters(ctx, session))
-            .child(self.invariants(session))
+            .child(self.invariants())
             .child(fold("log", "Log", None, false).child(self.still(log)));
         let mut parts = vec![self.still(Part::Presets(lab, reading.preset))];
         match Steps::of(&lab) {
@@ -110,12 +110,12 @@ impl LabPage {
         fold("parameters", "Parameters", hint, false).child(settings)
     }
 
-    /// This fold opens by itself when a property is violated. A second model has none.
-    fn invariants(&self, session: &Session) -> Tag {
+    /// This fold opens by itself when a property is violated. A second model may have none.
+    fn invariants(&self) -> Tag {
         let rows = &self.show.reading.laws;
         let (hint, is_violated) = laws::standing(rows);
         let fold = fold("invariants", laws::title(rows), Some(hint), is_violated);
-        if session.is_second_model() { tag!(div) } else { fold.child(self.laws()) }
+        if rows.is_empty() { tag!(div) } else { fold.child(self.laws()) }
     }
 
     /// The links to the lab's code, and to the next lab on the path.

@@ -2,10 +2,11 @@
 
 use super::{LabPage, PageMsg};
 use crate::guide::Mode;
-use crate::panels::own_input::ValueButton;
+use crate::panels::own_input::ValueField;
 use crate::session::{Msg, Session};
 use crate::share::Wanted;
 use crate::shell::progress::{self, Progress};
+use crate::shell::route::Route;
 use crate::ui::hear::on_click;
 use crate::ui::still::Part;
 use crate::ui::tab_row::Tab;
@@ -61,8 +62,11 @@ impl LabPage {
         self.session.iter_mut().for_each(Session::skip_to_outcome);
         self.tick(ctx, Step::Prove);
         self.keep_address();
-        self.ask(Steps::of(&lab).and_then(|steps| steps.question_in(&lab)).unwrap_or(0));
-        self.show_tab(ctx, Tab::Check);
+        // A link leads to another lab's question.
+        if let Some(steps) = Steps::of(&lab).filter(|it| it.checked_in.is_none()) {
+            self.ask(steps.question_in(&lab).unwrap_or(0));
+            self.show_tab(ctx, Tab::Check);
+        }
     }
 
     /// Leads from *For real*, which was the first step, to the second.
@@ -87,13 +91,23 @@ impl LabPage {
         let fault = tag!(button, class: class(Step::Break), "aria-label": ["Break it: ", &self.show.fault].concat())
             .clicked(on_click(&self.on, Msg::Break))
             .text(self.show.fault.clone());
-        let question = steps.question_in(&lab).map(|nth| lab.questions.check[nth].text);
-        let prove = tag!(button, class: class(Step::Prove))
-            .clicked(ctx.link().callback(|_| PageMsg::Prove))
-            .text("Check every execution");
+        let (question, prove) = if let Some((slug, question)) = steps.checked_in {
+            let address =
+                [&Route::lab(slug).write(), "?tab=check&question=", steps.question].concat();
+            let link = tag!(a, class: if class(Step::Prove).is_some() { "button go" } else { "button" }, href: address);
+            (Some(question), link.clicked(ctx.link().callback(|_| PageMsg::Prove)))
+        } else {
+            let button = tag!(button, class: class(Step::Prove));
+            let question = steps.question_in(&lab).map(|nth| lab.questions.check[nth].text);
+            (question, button.clicked(ctx.link().callback(|_| PageMsg::Prove)))
+        };
+        let prove = prove.text("Check every execution");
         let has_sentence = session.is_by_hand() && self.guide.mode() == Mode::Free;
         [
-            self.step(Step::Use, "Use it").children(self.requests(ctx, session, steps)).into(),
+            self.step(Step::Use, "Use it")
+                .children(self.requests(ctx, session, steps))
+                .maybe(self.script_toggle(ctx, session, steps))
+                .into(),
             self.step(Step::Break, "Break it").child(fault).into(),
             if has_sentence { self.sentence(ctx).into() } else { self.guide_bar(ctx) },
             self.step(Step::Prove, "Prove it").child(tag!(p).text(question)).child(prove).into(),
@@ -119,19 +133,20 @@ impl LabPage {
         let (lab, knobs) = (ctx.props().lab, &self.show.reading.knobs);
         let is_offered =
             steps.second.is_none() || Second::chosen(&lab, &session.run().recipe().knobs).is_some();
-        let is_stuck =
-            session.is_by_hand() && self.show.reading.ordinary.iter().all(Option::is_none);
-        let own = match (is_offered, steps.field) {
-            (true, Some(_)) => html! { <ValueButton {lab} on={&self.on} /> },
-            (true, None) if is_stuck => tag!(button)
-                .clicked(on_click(&self.on, Msg::Preset(lab.play_preset())))
-                .text("Start again")
-                .into(),
-            (true, None) => Html::default(),
-            (false, _) => tag!(button)
-                .clicked(on_click(&self.on, Msg::Preset(lab.play_preset())))
-                .text(["Start “", lab.presets[lab.play_preset()].label, "”"].concat())
-                .into(),
+        let is_stuck = session.is_by_hand()
+            && steps.fields.is_empty()
+            && self.show.reading.ordinary.iter().all(Option::is_none);
+        let start = |text: String| {
+            let open = on_click(&self.on, Msg::Preset(lab.play_preset()));
+            Html::from(tag!(button).clicked(open).text(text))
+        };
+        let field = |nth| html! { <ValueField {lab} {nth} on={&self.on} /> };
+        let own = if !is_offered {
+            start(["Start “", lab.presets[lab.play_preset()].label, "”"].concat())
+        } else if is_stuck {
+            start("Start again".to_owned())
+        } else {
+            (0..steps.fields.len()).map(field).collect()
         };
         let switch = steps.switch.filter(|_| is_offered).and_then(|Switch { knob, values }| {
             let nth = lab.knobs.iter().position(|it| it.key == knob)?;
@@ -145,11 +160,23 @@ impl LabPage {
                     .children(values.map(choice)),
             )
         });
-        [
+        let (switch, plain) = (
             switch.map(Html::from).unwrap_or_default(),
             self.still(Part::Ordinary(lab, self.show.buttons.clone())),
-            own,
-        ]
+        );
+        if steps.fields_first { [switch, own, plain] } else { [switch, plain, own] }
+    }
+
+    /// The way to the lab's script, and back from it.
+    fn script_toggle(&self, ctx: &Context<Self>, session: &Session, steps: &Steps) -> Option<Tag> {
+        let lab = ctx.props().lab;
+        let (preset, text) = match steps.script_in(&lab)? {
+            script if session.is_by_hand() => (script, "Let it run"),
+            _ if steps.second.is_some() => return None,
+            _ => (lab.play_preset(), "Try it by hand"),
+        };
+        let start = on_click(&self.on, Msg::Preset(preset));
+        Some(tag!(button, class: "place script").clicked(start).text(text))
     }
 
     /// What became of the user's latest request, or else what to try. A screen reader hears each result.

@@ -26,33 +26,36 @@ pub fn OwnInput(OwnInputProps { lab, act }: &OwnInputProps) -> Html {
     let typed = use_typed();
     let form = lab.field.map(|Field { label, example, button, submit }| {
         let act = act.clone();
-        typed.form([label, example, button], move |text| submit(text, &act))
+        typed.form(0, [label, example], &[button], move |_, text| submit(text, &act))
     });
     tag!(div, class: "own-input", hidden: form.is_none()).maybe(form).into()
 }
 
-/// Properties of [`ValueButton`].
+/// Properties of [`ValueField`].
 #[derive(Properties, PartialEq)]
-pub struct ValueButtonProps {
-    /// A lab whose first step has a field.
+pub struct ValueFieldProps {
+    /// A lab whose first step has fields.
     pub lab: LabRef,
+    /// Which of them it is.
+    pub nth: usize,
     /// Hears the request.
     pub on: Callback<Msg>,
 }
 
-/// The button of the first step that takes the user's own value. Its field begins with the example.
+/// A field of the first step with its buttons. It begins with the example.
 #[component]
-pub fn ValueButton(ValueButtonProps { lab, on }: &ValueButtonProps) -> Html {
-    let (typed, field) = (use_typed(), Steps::of(lab).and_then(|steps| steps.field));
+pub fn ValueField(ValueFieldProps { lab, nth, on }: &ValueFieldProps) -> Html {
+    let (typed, field) = (use_typed(), Steps::of(lab).and_then(|steps| steps.fields.get(*nth)));
     use_effect_with((typed.node.clone(), field.map(|it| it.example)), |(node, example)| {
         if let Some((input, example)) = node.cast::<HtmlInputElement>().zip(*example) {
             input.set_value(example);
         }
     });
     let form = field.map(|field| {
-        let on = on.clone();
-        let submit = move |text: &str| (field.action)(text).map(|action| on.emit(Msg::Use(action)));
-        typed.form([field.label, field.example, field.button], submit)
+        let (on, names) = (on.clone(), Vec::from_iter(field.buttons.iter().map(|it| it.0)));
+        typed.form(*nth, [field.label, field.example], &names, move |button, text| {
+            field.buttons[button].1(text).map(|action| on.emit(Msg::Use(action)))
+        })
     });
     tag!(div, class: "own-input").maybe(form).into()
 }
@@ -69,28 +72,40 @@ fn use_typed() -> Typed {
 }
 
 impl Typed {
+    /// `submit` hears the index of the pressed button, and the text.
     fn form(
         self,
-        [label, example, button]: [&'static str; 3],
-        submit: impl Fn(&str) -> Result<(), String> + 'static,
+        nth: usize,
+        [label, example]: [&'static str; 2],
+        buttons: &[&'static str],
+        submit: impl Fn(usize, &str) -> Result<(), String> + 'static,
     ) -> Tag {
         let Typed { node, error } = self;
-        let input = tag!(input, "type": "text", id: "own-field", placeholder: example,
+        let id = ["own-field", &"-next".repeat(nth)].concat();
+        let input = tag!(input, "type": "text", id: id.clone(), placeholder: example,
             autocomplete: "off", autocapitalize: "off", spellcheck: "false",
             "aria-invalid": truth(error.is_some()),
             autocorrect: "off")
         .node_ref(node.clone());
         let why = tag!(small, class: "error", role: "alert", hidden: error.is_none())
             .text((*error).clone());
+        let press = Callback::from(move |button| {
+            let text = node.cast::<HtmlInputElement>().map(|it| it.value()).unwrap_or_default();
+            error.set(submit(button, text.trim()).err());
+        });
+        let button = |(nth, name): (usize, &&'static str)| match nth {
+            0 => tag!(button, "type": "submit").text(*name),
+            _ => tag!(button, "type": "button").clicked(press.reform(move |_| nth)).text(*name),
+        };
+        let buttons = Vec::from_iter(buttons.iter().enumerate().map(button));
         tag!(form)
             .on_submit(move |event| {
                 event.prevent_default();
-                let text = node.cast::<HtmlInputElement>().map(|it| it.value()).unwrap_or_default();
-                error.set(submit(text.trim()).err());
+                press.emit(0);
             })
-            .child(tag!(label, "for": "own-field").text(label))
+            .child(tag!(label, "for": id).text(label))
             .child(input)
-            .child(tag!(button, "type": "submit").text(button))
+            .children(buttons)
             .child(why)
     }
 }

@@ -3,6 +3,7 @@
 use super::{Autoplay, Session};
 use kernel::machine::ActionOffer;
 use kernel::{Deed, Recipe, Run, Time};
+use lab_kit::steps::Steps;
 
 /// An ordinary action takes at most so many steps.
 const STEPS: u64 = 64;
@@ -22,7 +23,7 @@ impl Session {
     pub(super) fn starts_idle(&self, run: &Run) -> bool {
         let start = || self.entry.machine(run.recipe(), self.data.as_ref());
         match run.playhead().step {
-            _ if self.entry.usage.buttons.is_empty() => false,
+            _ if self.entry.usage.buttons.is_empty() && Steps::of(self.entry).is_none() => false,
             0 => self.entry.waits_for_user(run.machine()),
             _ => start().is_ok_and(|start| self.entry.waits_for_user(&*start)),
         }

@@ -430,8 +430,14 @@ fn each_request_and_each_fault_is_shown_within_five_seconds() {
         let mut session = Session::new(entry).expect("it opens").with_pacing(Pacing::Presets);
         session.open_play();
         let buttons = session.reading().ordinary.into_iter().flatten().map(|it| it.text);
-        let own = steps.field.map(|field| (field.action)(field.example).expect("the example fits"));
+        let own = steps.fields.iter().flat_map(|field| {
+            field.buttons.iter().map(|it| it.1(field.example).expect("the example fits"))
+        });
         for msg in buttons.chain(own).map(Msg::Use).chain([Msg::Break]) {
+            // An earlier request may have used up what this one needs.
+            if matches!(&msg, Msg::Use(it) if session.run().machine().resolve(it).is_err()) {
+                session.open_play();
+            }
             session.apply(msg);
             let (ms, reading) = (shown_ms(&mut session), session.reading());
             assert!(ms <= 5_000.0, "{}: {ms} ms", entry.card.slug);

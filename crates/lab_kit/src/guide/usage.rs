@@ -93,7 +93,9 @@ impl Entry {
     /// Whether nothing happens to a machine until a user acts, though the lab has an ordinary action.
     #[doc(hidden)]
     pub fn waits_for_user(&self, machine: &dyn Machine) -> bool {
-        !self.usage.buttons.is_empty() && (machine.next_due().is_none() || (self.is_over)(machine))
+        let is_idle = || self.usage.steps.and_then(|it| it.is_idle).is_some_and(|it| it(machine));
+        (!self.usage.buttons.is_empty() || self.usage.steps.is_some())
+            && (machine.next_due().is_none() || (self.is_over)(machine) || is_idle())
     }
 
     /// Takes the steps of [`Usage::sabotage`].

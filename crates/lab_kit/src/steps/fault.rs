@@ -4,8 +4,8 @@ use super::{STEPS_MAX, frame};
 use crate::Entry;
 use kernel::{Cue, Deed, Frame, Machine, Model, Run, Time};
 
-/// An action in text form, or `None` for a step that happens by itself.
-type Move = Option<String>;
+/// What the user does, or `None` for a step that happens by itself.
+type Move = Option<Deed>;
 
 /// A copy of a run, and the moves that were made on it. A method returns `None` where its move is not possible.
 pub struct Script {
@@ -32,16 +32,36 @@ impl Script {
     }
 
     /// The copy as it stands.
+    pub fn machine(&self) -> &dyn Machine {
+        &*self.machine
+    }
+
+    /// Its frame.
     pub fn frame<M: Model>(&self) -> Option<Frame<'_, M>> {
         frame(&*self.machine)
     }
 
     /// Does an action, given in text form.
     pub fn act(&mut self, action: &str) -> Option<()> {
-        let deed = self.machine.resolve(action).ok()?;
+        self.take(self.machine.resolve(action).ok()?)
+    }
+
+    /// Loses, duplicates, delays or delivers the first such event, by [`Deed::Drop`] for example.
+    pub fn handle<M: Model>(
+        &mut self,
+        is_wanted: impl Fn(&M::Event) -> bool,
+        deed: impl FnOnce(u32) -> Deed,
+    ) -> Option<()> {
+        let agenda = self.frame::<M>()?.agenda;
+        let is_it = |number| agenda.iter().any(|it| it.number() == number && is_wanted(&it.event));
+        let nth = self.machine.offers().events.iter().position(|offer| is_it(offer.number))?;
+        self.take(deed(nth as u32))
+    }
+
+    fn take(&mut self, deed: Deed) -> Option<()> {
         let (step, at) = (self.machine.step() + 1, self.machine.now());
-        self.machine.apply(&Cue { step, at, deed, picks: Vec::new() }, None).ok()?;
-        self.moves.push(Some(action.to_owned()));
+        self.machine.apply(&Cue { step, at, deed: deed.clone(), picks: Vec::new() }, None).ok()?;
+        self.moves.push(Some(deed));
         Some(())
     }
 
@@ -84,10 +104,8 @@ impl Fault {
     /// # Errors
     /// When an action is not possible in this run.
     pub fn take(&self, run: &mut Run) -> Result<(), String> {
-        self.moves.iter().try_for_each(|action| match action {
-            Some(action) => {
-                run.take(Deed::Say(action.as_str().into())).map_err(|why| why.to_string())
-            }
+        self.moves.iter().try_for_each(|step| match step {
+            Some(deed) => run.take(deed.clone()).map_err(|why| why.to_string()),
             None => run.step().then_some(()).ok_or_else(|| "the run has ended".to_owned()),
         })
     }

@@ -3,10 +3,12 @@
 //! A lab declares [`Steps`] with its [`Usage`]. They apply to runs that wait for the user. Both the fault and the
 //! sentence are functions of the run alone, so a link shows its reader what its author saw.
 
+mod extension;
 mod fault;
 mod outcome;
 mod second;
 
+pub use extension::{Extended, Extension, extended};
 pub use fault::{Fault, Script};
 pub use outcome::Outcome;
 pub use second::{Second, SecondModel};
@@ -23,8 +25,10 @@ const SHOWN_MS: f64 = 3_600.0;
 /// What a lab declares for the three steps.
 #[derive(Clone, Copy, Debug)]
 pub struct Steps {
-    /// The button of the first step that takes the user's own value.
-    pub field: Option<Field>,
+    /// The fields of the first step, for the user's own values.
+    pub fields: &'static [Field],
+    /// Whether they stand before the buttons without a field.
+    pub fields_first: bool,
     /// The switch of the first step.
     pub switch: Option<Switch>,
     /// Plays the fault of the second step, and returns the label of its button. `None` where it is not possible.
@@ -35,19 +39,26 @@ pub struct Steps {
     pub outcome: fn(&dyn Machine) -> Option<Outcome>,
     /// The model that *Play* opens on, where the lab's own lacks an action.
     pub second: Option<Second>,
+    /// The key of the preset that plays by itself, which “Let it run” starts.
+    pub script: Option<&'static str>,
+    /// Whether a machine waits for the user although events are due, because those are only heartbeats and clocks.
+    pub is_idle: Option<fn(&dyn Machine) -> bool>,
+    /// For a lab without *Check*: the slug of the lab that has the third step's question, and that question's text.
+    pub checked_in: Option<(&'static str, &'static str)>,
 }
 
-/// A button with a field for the user's own value.
+/// The action for a value, in text form. The error names the limit.
+pub type ToAction = fn(&str) -> Result<String, String>;
+
+/// A field for the user's own value, with its buttons.
 #[derive(Clone, Copy, Debug)]
 pub struct Field {
     /// What is typed: “Your key”.
     pub label: &'static str,
     /// What the field holds at first, so that one press is enough.
     pub example: &'static str,
-    /// What the button says.
-    pub button: &'static str,
-    /// The action for a value, in text form. The error names the limit.
-    pub action: fn(&str) -> Result<String, String>,
+    /// What each button says, and what it does. The key *Enter* presses the first.
+    pub buttons: &'static [(&'static str, ToAction)],
 }
 
 /// A choice between two values of a parameter.
@@ -66,7 +77,18 @@ impl Steps {
         fault: fn(&mut Script) -> Option<String>,
         question: &'static str,
     ) -> Steps {
-        Steps { field: None, switch: None, fault, question, outcome, second: None }
+        Steps {
+            fields: &[],
+            fields_first: true,
+            switch: None,
+            fault,
+            question,
+            outcome,
+            second: None,
+            script: None,
+            is_idle: None,
+            checked_in: None,
+        }
     }
 
     /// A lab's usage with these steps.
@@ -83,6 +105,11 @@ impl Steps {
     /// The index of the third step's question among those of *Check*.
     pub fn question_in(&self, entry: &Entry) -> Option<usize> {
         entry.questions.check.iter().position(|question| question.key == self.question)
+    }
+
+    /// The index of the preset that plays by itself.
+    pub fn script_in(&self, entry: &Entry) -> Option<usize> {
+        entry.presets.iter().position(|preset| Some(preset.key) == self.script)
     }
 
     /// The fault as it would be played from here.
@@ -108,13 +135,12 @@ impl Steps {
         run.advance(Time::END, first_final.unwrap_or(scout.step()) - run.playhead().step);
     }
 
-    /// How the way from a step and its instant to the playhead is shown. A second model compares durations, so it
-    /// goes by the clock.
+    /// How the way from a step and its instant to the playhead is shown.
     pub fn directions(&self, first: kernel::Playhead, run: &Run) -> Directions {
         let mut directions = Directions::even_from(first.step);
         directions.beats_ms_max = SHOWN_MS;
         let virtual_ms = run.playhead().at.since(first.at).as_secs_f64() * 1e3;
-        if self.second.is_some_and(|it| it.runs(run.machine())) && virtual_ms > 0.0 {
+        if self.second.is_some_and(|it| (it.goes_by_clock)(run.machine())) && virtual_ms > 0.0 {
             directions.speeds.push((first.step, Some(virtual_ms / SHOWN_MS)));
         }
         directions

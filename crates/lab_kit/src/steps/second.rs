@@ -14,6 +14,9 @@ pub trait SecondModel: Model {
     /// The keys of the parameters that it follows, the main one first.
     const KNOBS: &'static [&'static str];
 
+    /// Whether it compares durations, so that a request is shown by the clock and not event by event.
+    const BY_CLOCK: bool = true;
+
     /// The model of these values of all the lab's parameters.
     ///
     /// # Errors
@@ -40,7 +43,7 @@ pub struct Second {
     pub(crate) build: Build,
     pub(crate) summary: fn(&dyn Machine) -> Option<String>,
     pub(crate) ordinary: fn(&dyn Machine, &[&str]) -> Option<Vec<Option<ActionOffer>>>,
-    is_model_of: fn(&dyn Machine) -> bool,
+    pub(super) goes_by_clock: fn(&dyn Machine) -> bool,
     #[cfg(feature = "view")]
     pub(crate) stage: fn(&dyn Machine, &crate::view::Scene) -> Option<yew::Html>,
 }
@@ -57,7 +60,7 @@ impl Second {
             build: |recipe| Ok(Box::new(Second::world(M::build(&recipe.knobs)?, recipe.seed))),
             summary: |machine| frame::<M>(machine).map(|it| it.model.summary(it.state)),
             ordinary: crate::guide::offers::<M>,
-            is_model_of: |machine| frame::<M>(machine).is_some(),
+            goes_by_clock: |machine| M::BY_CLOCK && frame::<M>(machine).is_some(),
             #[cfg(feature = "view")]
             stage: |machine, scene| Some(M::stage(&World::frame(machine, scene.now)?, scene)),
         }
@@ -81,9 +84,5 @@ impl Second {
             .presets
             .iter()
             .filter(|preset| Second::chosen(entry, &entry.recipe(preset).knobs).is_none())
-    }
-
-    pub(super) fn runs(&self, machine: &dyn Machine) -> bool {
-        (self.is_model_of)(machine)
     }
 }

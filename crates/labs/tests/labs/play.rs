@@ -4,7 +4,7 @@ use kernel::{Deed, Kind, Range, Run, Span, Time, Verdict};
 use lab_kit::Entry;
 use lab_kit::check::scope::mistakes;
 use lab_kit::guide::{Evidence, Look, Stop, told, verdict};
-use lab_kit::steps::Second;
+use lab_kit::steps::Steps;
 
 tests! {
     each_lab: the_opening_is_a_correct_system;
@@ -23,13 +23,16 @@ const STEPS: u64 = 3_000;
 /// The labs without a speed of their own whose pictures are charts that grow. No label in them passes by.
 const CHARTS: [&str; 2] = ["index-pages", "websocket"];
 
-/// The run that *Play* opens on. In place of a second model, which `steps` tests, it is that of the first preset.
+/// The run that *Play* opens on. `steps` tests that of a lab with a script or a second model, so here it is the script,
+/// or else the first preset.
 pub fn opening(entry: &Entry) -> Run {
-    let run = entry.run(entry.play.preset).unwrap();
-    match Second::chosen(entry, &run.recipe().knobs) {
-        Some(_) => entry.run(entry.presets[0].key).unwrap(),
-        None => run,
-    }
+    entry.run(opening_key(entry)).unwrap()
+}
+
+fn opening_key(entry: &Entry) -> &'static str {
+    let steps = Steps::of(entry);
+    let first = steps.and_then(|it| it.second).map(|_| entry.presets[0].key);
+    steps.and_then(|it| it.script).or(first).unwrap_or(entry.play.preset)
 }
 
 /// The opening, after three presses of its first button if it waits for the user.
@@ -56,7 +59,7 @@ fn the_opening_can_be_followed_and_broken(entry: &'static Entry) {
     let mut run = used_opening(entry);
     let action = entry.sabotage(run.machine()).expect("“Break it” has something to break");
     assert!(run.machine().resolve(&action).is_ok(), "{action}");
-    let is_by_events = entry.guide.paced.contains(&entry.play.preset);
+    let is_by_events = entry.guide.paced.contains(&opening_key(entry));
     match entry.speed(run.machine()).filter(|_| !is_by_events) {
         Some(speed) => run.advance(Time::ZERO + Span::micros((speed * 1e7) as u64), STEPS),
         None => {

@@ -1,13 +1,22 @@
 //! The three steps of *Play*: each request ends in a sentence, and the fault keeps the run and changes that sentence.
 
-use kernel::{Deed, Run, link};
+use kernel::{Deed, Kind, Run, Time, Verdict, link};
 use lab_kit::Entry;
 use lab_kit::steps::{Outcome, Steps};
 
 tests! {
+    lab_with_steps: no_request_comes_by_itself_and_the_script_is_one_press_away;
+    lab_with_steps: the_sentence_names_the_value_of_the_user_and_no_invariant_is_violated;
     lab_with_steps: the_fault_keeps_the_run_and_a_link_has_its_sentence;
     lab_with_steps: any_presses_under_any_parameters_end_in_a_sentence;
 }
+
+/// What users type. A field takes some of these, and refuses the others.
+const VALUES: [&str; 12] =
+    ["ä <b>&=%41", "my value", "zoe", "y=7", "7", "3", "17", "0", "-1", "250", "4294967296", ""];
+
+/// The labs that open on a setting that allows an anomaly, because that is their subject.
+const OPEN_TO_ANOMALIES: [&str; 1] = ["isolation"];
 
 /// A user of a lab's three steps.
 struct User {
@@ -21,11 +30,14 @@ impl User {
         Some(User { entry, steps: Steps::of(entry)?, run: entry.run(scene).ok()? })
     }
 
-    /// The actions of the first step that are possible now, with this value in its field.
+    /// The actions of the first step that are possible now, with this value in each field that takes it.
     fn requests(&self, value: &str) -> Vec<String> {
         let buttons =
             self.entry.ordinary_actions(self.run.machine()).into_iter().flatten().map(|it| it.text);
-        buttons.chain(self.steps.field.map(|field| (field.action)(value).unwrap())).collect()
+        let own = self.steps.fields.iter().flat_map(|field| {
+            field.buttons.iter().map(|it| it.1(value).or_else(|_| it.1(field.example)).unwrap())
+        });
+        buttons.chain(own).collect()
     }
 
     fn finish(&mut self) -> Outcome {
@@ -52,10 +64,50 @@ impl User {
     }
 }
 
+fn no_request_comes_by_itself_and_the_script_is_one_press_away(entry: &'static Entry) {
+    let User { steps, mut run, .. } = User::of(entry, entry.play.preset).unwrap();
+    assert!(run.recipe().cues.is_empty());
+    for _ in 0..500 {
+        assert!(entry.waits_for_user(run.machine()));
+        assert_eq!((steps.outcome)(run.machine()), None);
+        run.step();
+    }
+    if let Some(script) = steps.script {
+        let run = entry.run(script).unwrap();
+        assert!(!entry.waits_for_user(run.machine()) || !run.recipe().cues.is_empty());
+    }
+}
+
+fn the_sentence_names_the_value_of_the_user_and_no_invariant_is_violated(entry: &'static Entry) {
+    let mut user = User::of(entry, entry.play.preset).unwrap();
+    for field in user.steps.fields {
+        for (button, action) in field.buttons {
+            assert!(
+                action(field.example).is_ok() && action(&"9".repeat(5_000)).is_err(),
+                "{button}"
+            );
+            for value in [field.example].into_iter().chain(VALUES) {
+                match action(value) {
+                    Ok(action) => {
+                        let text = user.request(&action).text.to_lowercase();
+                        assert!(text.contains(&value.to_lowercase()), "{button} {value}: {text}");
+                    }
+                    Err(why) => assert!(why.ends_with('.'), "{why}"),
+                }
+            }
+        }
+    }
+    for (law, verdict) in user.run.laws().iter().zip(user.run.verdicts()) {
+        let is_violated = law.kind == Kind::Always && matches!(verdict, Verdict::Broken(_));
+        assert!(!is_violated || OPEN_TO_ANOMALIES.contains(&entry.card.slug), "{}", law.name);
+    }
+}
+
 fn the_fault_keeps_the_run_and_a_link_has_its_sentence(entry: &'static Entry) {
     let start = User::of(entry, entry.play.preset).unwrap();
-    assert!(entry.waits_for_user(start.run.machine()) && start.steps.question_in(entry).is_some());
-    assert_eq!((start.steps.outcome)(start.run.machine()), None);
+    let checked = start.steps.checked_in.map_or(entry, |(slug, _)| labs::find(slug).unwrap());
+    let question = checked.questions.check[start.steps.question_in(checked).unwrap()];
+    assert!(start.steps.checked_in.is_none_or(|(_, text)| text == question.text));
     assert!(start.steps.fault_at(entry, start.run.machine()).is_some());
     for request in start.requests("ä <b>&=%41") {
         let mut user = User::of(entry, entry.play.preset).unwrap();
@@ -70,7 +122,7 @@ fn the_fault_keeps_the_run_and_a_link_has_its_sentence(entry: &'static Entry) {
         let shared =
             link::read(entry.knobs, entry.version, &link::write(entry.knobs, &user.run)).unwrap();
         let mut reader = entry.start(shared.recipe).unwrap();
-        reader.advance(kernel::Time::END, shared.playhead.step);
+        reader.advance(Time::END, shared.playhead.step);
         assert_eq!((user.steps.outcome)(reader.machine()), Some(broken));
     }
 }
@@ -95,7 +147,7 @@ fn any_presses_under_any_parameters_end_in_a_sentence(entry: &'static Entry) {
         };
         note!("{} from {scene}", entry.card.slug);
         for _ in 0..7 {
-            let requests = user.requests("my value");
+            let requests = user.requests(VALUES[below(VALUES.len())]);
             match requests.get(below(requests.len() + 1)) {
                 Some(request) => drop(user.request(request)),
                 None => drop(user.break_it()),

@@ -187,7 +187,8 @@ fn the_keys_of_assumptions_warnings_and_notes_keep_their_types() {
 #[test]
 fn an_import_takes_the_released_kinds() {
     let traces = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/designs/traces.json");
-    let import = |kind| faultline(&["design", "import", traces, "--kind", &format!("consumer={kind}")], b"");
+    let import =
+        |kind| faultline(&["design", "import", traces, "--kind", &format!("consumer={kind}")], b"");
     for kind in ["service", "database", "cache", "queue", "object-storage", "third-party"] {
         let done = import(kind);
         assert!(!done.err.contains("There is no kind"), "{kind}: {}", done.err);

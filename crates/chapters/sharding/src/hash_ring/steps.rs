@@ -13,7 +13,8 @@ const EXAMPLE: &str = "user:42";
 const SPARE_KEYS: u32 = 64;
 
 pub(super) const STEPS: Steps = Steps {
-    field: Some(Field { label: "Your key", example: EXAMPLE, button: "Look up", action: look_up }),
+    fields: &[Field { label: "Your key", example: EXAMPLE, buttons: &[("Look up", look_up)] }],
+    fields_first: false,
     ..Steps::new(outcome, fault, "crash")
 };
 

@@ -6,12 +6,11 @@ use kernel::{Machine, Model, Tone};
 use lab_kit::steps::{Field, Outcome, Script, Second, Steps, frame};
 
 pub const STEPS: Steps = Steps {
-    field: Some(Field {
+    fields: &[Field {
         label: "Your message",
         example: EXAMPLE,
-        button: "Send from the server",
-        action: send,
-    }),
+        buttons: &[("Send from the server", send)],
+    }],
     second: Some(Second::of::<Trips>()),
     ..Steps::new(outcome, fault, "disconnect")
 };
