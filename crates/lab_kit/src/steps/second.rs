@@ -34,6 +34,7 @@ pub trait SecondModel: Model {
 }
 
 type Build = fn(&Recipe) -> Result<Box<dyn Machine>, String>;
+type Offers = fn(&dyn Machine, &[&str]) -> Option<Vec<Option<ActionOffer>>>;
 
 /// A [`SecondModel`] without its type.
 #[derive(Clone, Copy, Debug)]
@@ -42,7 +43,7 @@ pub struct Second {
     pub knobs: &'static [&'static str],
     pub(crate) build: Build,
     pub(crate) summary: fn(&dyn Machine) -> Option<String>,
-    pub(crate) ordinary: fn(&dyn Machine, &[&str]) -> Option<Vec<Option<ActionOffer>>>,
+    pub(crate) ordinary: Offers,
     pub(super) goes_by_clock: fn(&dyn Machine) -> bool,
     #[cfg(feature = "view")]
     pub(crate) stage: fn(&dyn Machine, &crate::view::Scene) -> Option<yew::Html>,
