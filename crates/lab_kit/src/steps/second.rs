@@ -7,7 +7,7 @@ use super::{Steps, frame};
 use crate::{Entry, Preset};
 use kernel::machine::ActionOffer;
 use kernel::world::Searcher;
-use kernel::{Machine, Model, Nature, Recipe, World};
+use kernel::{Knob, Machine, Model, Nature, Recipe, World};
 
 /// A model that stands in for a lab's own in *Play*.
 pub trait SecondModel: Model {
@@ -71,6 +71,11 @@ impl Second {
     pub fn world<M: Model>(model: M, seed: u64) -> World<M> {
         let unsearched: Searcher = |_, _, _| unreachable!("this world only runs");
         World::searched_by(model, seed, Nature::default(), unsearched)
+    }
+
+    /// Values for all of a lab's parameters. Released callers leave out the last one, which chooses the second model.
+    pub fn completed(values: &[i64], knobs: &[Knob]) -> Vec<i64> {
+        [values, if values.len() + 1 == knobs.len() { &[0] } else { &[] }].concat()
     }
 
     /// The second model of a lab, where these values of its parameters choose it.

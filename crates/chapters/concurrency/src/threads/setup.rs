@@ -202,8 +202,7 @@ impl Setup {
     /// # Errors
     /// When they do not go together; the sentence says which, and what would.
     pub fn of(knobs: &[i64]) -> Result<Setup, String> {
-        // The last parameter chooses the lab's second model, and may be left out.
-        let knobs = &[knobs, if knobs.len() + 1 == KNOBS.len() { &[0] } else { &[] }].concat();
+        let knobs = &lab_kit::steps::Second::completed(knobs, KNOBS);
         for (at, Knob { key, unit, .. }) in KNOBS.iter().enumerate() {
             match knobs.get(at) {
                 None | Some(..0) => {

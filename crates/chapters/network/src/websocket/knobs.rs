@@ -39,10 +39,7 @@ pub(super) const KNOBS: &[Knob] = Values::KNOBS;
 impl WebSocket {
     /// The model of these knob values.
     pub(super) fn of(knobs: &[i64]) -> Result<WebSocket, String> {
-        // The last parameter chooses the lab's second model, and may be left out.
-        let set = Values::try_read(
-            &[knobs, if knobs.len() + 1 == KNOBS.len() { &[0] } else { &[] }].concat(),
-        )?;
+        let set = Values::try_read(&lab_kit::steps::Second::completed(knobs, KNOBS))?;
         Ok(WebSocket {
             only: set.way.checked_sub(1).and_then(|nth| Way::ALL.get(nth as usize)).copied(),
             news_every: set.news_every,
