@@ -60,9 +60,7 @@ pub fn progress() -> Option<Tag> {
     let count = all.iter().filter(|progress| progress.is_complete()).count();
     let mut path = FEATURED.into_iter().filter_map(lab_list::listed).chain(LABS);
     let next = path.find(|lab| !Progress::of(lab.card.slug).is_complete()).map(|lab| {
-        // A further lab begins with its story.
-        let query = if count < FEATURED.len() { "?tab=play" } else { "" };
-        let href = Route::lab(lab.card.slug).write() + query;
+        let href = Route::lab(lab.card.slug).write() + "?tab=play";
         tag!(a, class: "button", href: href, title: lab.card.title).text("Continue")
     });
     let count = tag!(label)

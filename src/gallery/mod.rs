@@ -14,7 +14,7 @@ use crate::shell::theme::ThemeSwitch;
 use crate::ui::lab_ref::LabRef;
 use lab_kit::Listing;
 use lab_list::path::{LEVELS, Level};
-use lab_list::roles::FEATURED;
+use lab_list::roles::{FEATURED, Role};
 use search::{Found, Search, SearchMsg};
 use std::rc::Rc;
 use thumb::{THUMB, ThumbProps};
@@ -97,7 +97,7 @@ impl Gallery {
 
     /// The prototypes, and then the other labs of each chapter that has any.
     fn labs(&self, ctx: &Context<Self>) -> Tag {
-        let card = |lab: &'static Listing| self.pointable(ctx, lab, &Route::lab(lab.card.slug));
+        let card = |lab: &'static Listing| self.pointable(ctx, lab, &entrance(lab));
         let featured = FEATURED.into_iter().filter_map(lab_list::listed);
         let featured = tag!(ul, class: "featured", "aria-label": "Labs to begin with")
             .children(featured.map(|lab| first_screen::featured(lab, card(lab))))
@@ -111,6 +111,18 @@ impl Gallery {
                 chapters.child(tag!(section, class: "chapter").child(heading(level)).child(cards));
         }
         tag!(div).child(featured).child(chapters)
+    }
+}
+
+/// Where a lab's card leads: to *Play*. A prototype has a link of its own for that, and an editor needs its story.
+fn entrance(lab: &Listing) -> Route {
+    let is_editor =
+        lab.roles.iter().any(|role| matches!(role, Role::DesignBoard | Role::CodeJudge));
+    let story = Route::lab(lab.card.slug);
+    if is_editor || FEATURED.contains(&lab.card.slug) {
+        story
+    } else {
+        Route::read(&(story.write() + "?tab=play"))
     }
 }
 

@@ -247,7 +247,7 @@ fn result(lab: &'static Listing, search: &str, card: Card<'_>) -> Tag {
         let label = tag!(b).text([label, ": "].concat());
         return card(lab, &route).child(tag!(p, class: "matched").child(label).text(line));
     }
-    let Some(line) = line(lab, search) else { return card(lab, &Route::lab(lab.card.slug)) };
+    let Some(line) = line(lab, search) else { return card(lab, &super::entrance(lab)) };
     let place = line.stop.map_or("Lesson: ".to_owned(), |stop| format!("Stop {stop}: "));
     let quote = lesson::prose(
         tag!(p, class: "matched").child(tag!(b).text(place)),

@@ -79,12 +79,17 @@ impl Controls {
             .inspect(|controls| controls.styles.iter().copied().for_each(styles::adopt))
     }
 
+    /// Begins to load them, which needs no lab yet.
+    pub fn prefetch() {
+        spawn_local(async { _ = CONTROLS.load(|_| ()).await });
+    }
+
     /// Loads both at once.
     ///
     /// # Errors
     /// When one of them cannot be loaded; asking again tries again.
     pub async fn load(lab: LabRef) -> Result<(), Missing> {
-        spawn_local(async { _ = CONTROLS.load(|_| ()).await });
+        Controls::prefetch();
         lab.load_below(styles::adopt_below).await?;
         CONTROLS.load(|_| ()).await.map(|_| ())
     }

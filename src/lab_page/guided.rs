@@ -96,7 +96,13 @@ impl LabPage {
         let is_shown = props.embed.is_none() && LabPage::tabs(ctx).contains(&tab);
         match if is_shown { tab } else { tab_of(&self.guide, Tab::Play) } {
             Tab::Check => self.follow_question(ctx),
-            tab @ (Tab::Play | Tab::Practice) if named.is_none() => self.show.tab = tab,
+            tab @ (Tab::Play | Tab::Practice) if named.is_none() => {
+                // The link has arrived under the former tab, which may have set it aside.
+                if self.runs.is_stand_in {
+                    self.stage_for(tab);
+                }
+                self.show.tab = tab;
+            }
             tab => {
                 // An address with a run means the experiment on that run, and not a question.
                 let has_run = !props.link.is_empty() || !props.guide.is_empty();

@@ -16,7 +16,8 @@ impl Session {
 
     /// Whether only the user causes anything in this run.
     pub fn is_by_hand(&self) -> bool {
-        self.starts_idle && (!self.is_home || self.run.recipe().cues.is_empty())
+        let is_scripted = self.is_home && !self.run.recipe().cues.is_empty();
+        self.starts_idle && !is_scripted && !self.is_rescheduled()
     }
 
     /// Whether nothing happens at the start of a run until a user acts.

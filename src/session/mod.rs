@@ -11,6 +11,7 @@ mod notice;
 mod opening;
 mod pace;
 mod reading;
+mod scripted;
 mod seek;
 mod steps;
 #[cfg(test)]
@@ -98,6 +99,8 @@ pub struct Session {
     coming: Option<Box<dyn Machine>>,
     /// The branch and the last step of the link that a lab's own column has shown.
     shown: (u64, u64),
+    /// The branch in which a preset's actions were scheduled again, and their steps.
+    rescheduled: (u64, Vec<u64>),
     outdated: Option<Outdated>,
     parked: Option<Parked>,
     notices: Notices,
@@ -141,6 +144,7 @@ impl Session {
             walk: None,
             coming: None,
             shown: (0, 0),
+            rescheduled: (0, Vec::new()),
             outdated: None,
             parked: None,
             notices: Notices::default(),

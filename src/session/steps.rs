@@ -78,15 +78,22 @@ impl Session {
         true
     }
 
-    /// Does what a user asks in a free run. Other actions and parameters also lead to an outcome, unless the user is
-    /// stepping through a request.
+    /// Does what a user asks in a free run. A press keeps the rest of a preset. Other actions and parameters also lead
+    /// to an outcome, unless the user is stepping through a request or nothing may move by itself.
     pub fn apply_freely(&mut self, msg: Msg) {
-        let is_stepping =
-            !self.is_playing && !self.is_at_rest() && !self.outcome().is_some_and(|it| it.is_final);
+        let is_stepping = self.autoplay == Autoplay::Never
+            || !self.is_playing
+                && !self.is_at_rest()
+                && !self.outcome().is_some_and(|it| it.is_final);
         let (is_action, restarts) =
             (matches!(msg, Msg::Act(_)), matches!(msg, Msg::Turn(..) | Msg::Reseed(_)));
+        let is_press = is_action || matches!(msg, Msg::Use(_) | Msg::Deed(_) | Msg::Event(..));
+        let pressed = is_press.then(|| (self.scripted(), self.run.recipe().cues.clone()));
         let (mut first, branch) = (self.run.playhead(), self.branch);
         self.apply(msg);
+        if let Some((left, _)) = pressed.filter(|(_, cues)| *cues != self.run.recipe().cues) {
+            self.reschedule(&left);
+        }
         if self.steps().is_none() {
             return;
         }

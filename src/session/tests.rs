@@ -445,3 +445,26 @@ fn each_request_and_each_fault_is_shown_within_five_seconds() {
         }
     }
 }
+
+#[test]
+fn a_press_during_a_preset_keeps_the_actions_that_are_still_to_come() {
+    for (slug, key, press, wanted, count) in [
+        ("message-queue", "crash", "send", "crash", 1),
+        ("retry-storm", "by-hand", "request", "request", 5),
+    ] {
+        let entry = lab_list::find(slug).unwrap();
+        let mut session = Session::new(entry).unwrap();
+        session.apply(Msg::Preset(entry.presets.iter().position(|it| it.key == key).unwrap()));
+        for _ in 0..2 {
+            let offers = session.run().offers().actions;
+            let action = offers.iter().find(|it| it.text.starts_with(press)).unwrap();
+            let step = session.run().playhead().step;
+            session.apply_freely(Msg::Use(action.text.clone()));
+            assert_eq!(session.run().playhead().step, step + 1);
+            assert!(session.is_active() && !session.is_by_hand());
+        }
+        let cues = session.run.portable_cues().unwrap();
+        let is_wanted = |deed: &Deed| matches!(deed, Deed::Say(text) if text.starts_with(wanted));
+        assert_eq!(cues.iter().filter(|cue| is_wanted(&cue.deed)).count(), count, "{cues:?}");
+    }
+}

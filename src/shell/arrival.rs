@@ -130,6 +130,9 @@ fn load(ctx: &Context<Arrival>) {
     let ArrivalProps { lab, part, needs_controls, .. } = *ctx.props();
     let ended = ctx.link().callback(ArrivalMsg::Ended);
     let other = ended.clone();
+    if needs_controls {
+        Controls::prefetch();
+    }
     spawn_local(async move {
         ended.emit(match arrive(lab.0).await {
             Ok(entry) if needs_controls => Controls::load(LabRef(entry)).await,

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 
 import { WITH_WORKER, hold, launch, open, started } from "./support/chromium.mjs";
-import { fromMenu } from "./support/front_page.mjs";
+import { cardOf, fromMenu } from "./support/front_page.mjs";
 import { SLUG, openLab } from "./support/lab.mjs";
 import { answer } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
@@ -51,7 +51,7 @@ function chunksAskedBy(page) {
   return asked;
 }
 
-const card = (page, slug) => page.locator(`.gallery a.card[href="#/lab/${slug}"]`);
+const card = (page, slug) => page.locator(`.gallery ${cardOf(slug)}`);
 
 test("every card has a picture without its lab, which is loaded under the pointer", async () => {
   const { page, complaints, close } = await open(browser);

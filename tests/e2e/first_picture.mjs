@@ -1,6 +1,7 @@
 // `cargo xtask bench page`: the time from following a link to a lab's first picture, and until the lab is
 // playable, with an empty cache on a slow line. Playable means that the app draws the story and its buttons lead from
-// stop to stop; the other controls follow. It measures the labs whose slugs are given, or else all.
+// stop to stop; the other controls follow. A second visit opens Play, as a card does, and ends when its first button
+// works. It measures the labs whose slugs are given, or else all.
 import { cases } from "./support/benchmark.mjs";
 import { WITH_WORKER, launch, open, started } from "./support/chromium.mjs";
 
@@ -56,11 +57,45 @@ function watch() {
   });
 }
 
-async function visit(slug) {
-  const { page, close } = await open(browser, { ...WITH_WORKER, everyFrame: true });
-  const session = await page.context().newCDPSession(page);
+async function onSlowLine() {
+  const tab = await open(browser, { ...WITH_WORKER, everyFrame: true });
+  const session = await tab.page.context().newCDPSession(tab.page);
   await session.send("Network.enable");
   await session.send("Network.emulateNetworkConditions", LINE);
+  return tab;
+}
+
+// Runs in the page, and presses the first button of Play in the frame after it appears.
+function pressFirstButton() {
+  globalThis.pressed = new Promise((resolve) => {
+    new MutationObserver((_, observer) => {
+      const button = document.querySelector("#app :is([data-step=use], .transport) button:not(.switch *)");
+      if (button) {
+        observer.disconnect();
+        requestAnimationFrame(() => {
+          button.click();
+          resolve(performance.now());
+        });
+      }
+    }).observe(document, { childList: true, subtree: true });
+  });
+}
+
+async function visitPlay(slug) {
+  const { page, close } = await onSlowLine();
+  await page.addInitScript(pressFirstButton);
+  await page.goto(`${site}lab/${slug}/#/lab/${slug}?tab=play`);
+  await started(page);
+  const ms = await page.evaluate(() => globalThis.pressed);
+  if ((await page.locator("[data-step=use]").count()) > 0) {
+    await page.locator("[data-step=use][data-done=true]").waitFor();
+  }
+  await close();
+  return ms;
+}
+
+async function visit(slug) {
+  const { page, close } = await onSlowLine();
   await page.addInitScript(watch);
   await page.goto(`${site}lab/${slug}/`);
   await page.locator("#app .fit svg").first().waitFor();
@@ -72,15 +107,15 @@ async function visit(slug) {
   return measured;
 }
 
-console.log(`The median of ${ROUNDS} visits, to the first picture, until the lab is playable, and to all controls:`);
+console.log(`The median of ${ROUNDS} visits, to the first picture, until the lab is playable, to all controls, and to Play's first button:`);
 const missed = [];
 for (const slug of process.argv.length > 2 ? process.argv.slice(2) : cases(await allLabs())) {
   const visits = [];
   while (visits.length < ROUNDS) {
-    visits.push(await visit(slug));
+    visits.push({ ...(await visit(slug)), play: await visitPlay(slug) });
   }
   const median = (key) => visits.map((visit) => visit[key]).sort((a, b) => a - b)[(ROUNDS - 1) / 2];
-  const times = ["picture", "ms", "controls"].map((key) => `${(median(key) / 1000).toFixed(2)} s`).join("  ");
+  const times = ["picture", "ms", "controls", "play"].map((key) => `${(median(key) / 1000).toFixed(2)} s`).join("  ");
   console.log(`${times}  playable after ${Math.round(median("bytes") / 1000)} KB in ${median("requests")} requests  ${slug}`);
   if (median("ms") > GOAL_MS) {
     missed.push(slug);

@@ -125,5 +125,5 @@ test("after the prototypes, the tile, Continue and Next all lead to the other la
   await page.getByRole("link", { name: /^\d+ more labs$/ }).click();
   await assertInSight(first);
   await openLab(page, site, "story=end", PROTOTYPES.at(-1));
-  assert.equal(await page.getByRole("link", { name: /^Next: / }).getAttribute("href"), address);
+  assert.equal(await page.getByRole("link", { name: /^Next: / }).getAttribute("href"), address.split("?")[0]);
 });

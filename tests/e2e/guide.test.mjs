@@ -70,10 +70,9 @@ test("Prove it asks the question that proves the right system, also where that i
   await close();
 });
 
-test("Break it says what protected the system, and offers to remove that", async () => {
+test("in a run that plays by itself, Break it says what protected the system, and offers to remove that", async () => {
   const { page, close } = await newTab(STILL);
-  await openLab(page, site, "story=3", LAB);
-  await press(page, "Play on from here");
+  await openLab(page, site, "order-every=250&refusals=0&seed=4&tab=play", LAB);
   await page.getByRole("button", { name: "Break it" }).click();
   await says(page, "No property is violated.");
   await page.locator(".guide button.plain").click();
@@ -169,7 +168,7 @@ test("progress that a release has stored is shown", async () => {
   const { page, close } = await newTab(STILL);
   await page.addInitScript((stored) => Object.assign(localStorage, stored), JSON.parse(released("progress.json")));
   await page.goto(site);
-  assert.match(await page.locator('.cards a[href="#/lab/failover"] small').textContent(), /^✓.*1 solved$/);
+  assert.match(await page.locator('.cards a[href="#/lab/failover?tab=play"] small').textContent(), /^✓.*1 solved$/);
   await openLab(page, site, "story=off", "failover");
   await page.getByRole("tab", { name: "Practice" }).click();
   for (const done of ["Challenge 1: Lose a write, done", "Try 2: Split votes, done"]) {

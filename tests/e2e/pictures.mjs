@@ -130,7 +130,7 @@ async function cards(colorScheme) {
   await page.goto(process.env.FAULTLINE_URL);
   await page.locator(".cards").first().waitFor();
   for (const card of await page.locator(".gallery a.card").all()) {
-    const slug = (await card.getAttribute("href")).split("/").at(-1);
+    const slug = (await card.getAttribute("href")).split(/[/?]/)[2];
     // The front page hides this picture of the ring, which a search shows.
     await card.locator(".thumb").evaluate((thumb) => void (thumb.style.display = "block"));
     const hasSketch = (await card.locator(".sketch").count()) > 0;

@@ -55,12 +55,13 @@ test("a violated invariant unfolds itself, and rare presets are under More", asy
 function controlsOutsideThePicture() {
   const all = [...document.querySelectorAll("a[href], button, input, select, textarea, summary")];
   const isSeen = (it) => it.checkVisibility({ visibilityProperty: true }) && it.getBoundingClientRect().width > 1;
-  const seen = all.filter((it) => isSeen(it) && !it.closest(".stage .fit"));
+  const seen = all.filter((it) => isSeen(it) && !it.closest(".stage .fit, [data-step=use]"));
   const isOnFirstScreen = (it) => it.getBoundingClientRect().bottom > 0 && it.getBoundingClientRect().top < innerHeight;
   return [seen.filter(isOnFirstScreen).length, seen.length];
 }
 
-test("the first screen of Play has at most 25 controls outside the picture", async (t) => {
+// Seven tabs, the player, the presets, two steps, four folds and the links.
+test("the first screen of Play has at most 23 controls beside the picture and the ordinary actions", async (t) => {
   const { page, close } = await newTab(STILL);
   await keepFolds(page);
   await openLab(page, site);
@@ -72,7 +73,7 @@ test("the first screen of Play has at most 25 controls outside the picture", asy
     counts[slug] = await page.evaluate(controlsOutsideThePicture);
   }
   t.diagnostic(`on the first screen, and on the page: ${JSON.stringify(counts)}`);
-  assert.deepEqual(Object.entries(counts).filter(([, [first]]) => first > 25), []);
+  assert.deepEqual(Object.entries(counts).filter(([, [first]]) => first > 23), []);
   await close();
 });
 

@@ -4,8 +4,8 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { boxOf, keepFolds, started } from "./support/chromium.mjs";
-import { PROTOTYPES } from "./support/front_page.mjs";
-import { follow, link, openLab, tab } from "./support/lab.mjs";
+import { PROTOTYPES, cardOf } from "./support/front_page.mjs";
+import { follow, labs, link, openLab, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -65,6 +65,38 @@ for (const [viewport, colorScheme] of [[STILL.viewport, "light"], [{ width: 390,
         assert.equal(await page.locator("a.is-next").getAttribute("href"), `#/lab/${next}?tab=play`);
       }
     }
+    assert.deepEqual(complaints, []);
+    await close();
+  });
+}
+
+// These two labs are editors.
+const OTHERS = labs().filter(({ slug }) => !(slug in LABS) && !["whiteboard", "own-protocol"].includes(slug));
+
+for (const { slug } of OTHERS) {
+  test(`${slug}: its card leads to the three steps, which fit on a phone`, async () => {
+    const { page, complaints, close } = await newTab({ ...STILL, viewport: { width: 390, height: 844 } });
+    await keepFolds(page);
+    await page.goto(site);
+    await page.locator(cardOf(slug)).click();
+    const result = page.locator(".play-outcome [role=status] .result");
+    let sentence = "";
+    for (const step of ["use", "break"]) {
+      assert.equal(await current(page), step);
+      await assertOnFirstScreen(button(page, step), page.locator(".stage .fit"), page.locator(".play-outcome"));
+      await button(page, step).click();
+      await result.filter({ hasText: /\.$/, ...(sentence && { hasNotText: sentence }) }).waitFor();
+      sentence = await result.innerText();
+    }
+    const [prove, question] = [page.locator("[data-step=prove] :is(a, button)"), page.locator("[data-step=prove] p")];
+    await assertOnFirstScreen(prove, page.locator(".stage .fit"), page.locator(".play-outcome"));
+    assert.deepEqual(await violations(page, ".side, .stage"), []);
+    const asked = await question.innerText();
+    await prove.click();
+    await page.locator(".check-panel", { hasText: asked }).waitFor();
+    await page.waitForURL(/question=/);
+    await page.goBack();
+    await says(page, sentence);
     assert.deepEqual(complaints, []);
     await close();
   });

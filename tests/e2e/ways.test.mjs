@@ -41,7 +41,7 @@ async function assertAccessible(page) {
 // The prototypes come first, no lab comes twice, and each card says how long its story takes.
 async function assertLabs(page) {
   const cards = page.locator("a.card");
-  const slugs = await cards.evaluateAll((links) => links.map((link) => link.hash.split("/").at(-1)));
+  const slugs = await cards.evaluateAll((links) => links.map((link) => link.hash.split(/[/?]/)[2]));
   assert.deepEqual(slugs.slice(0, PROTOTYPES.length), PROTOTYPES);
   assert.equal(new Set(slugs).size, slugs.length);
   assert.equal(await cards.filter({ hasText: /[1-9] min story/ }).count(), slugs.length);

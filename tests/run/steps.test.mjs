@@ -9,7 +9,7 @@ import { after, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { launch, open, started } from "../e2e/support/chromium.mjs";
-import { PROTOTYPES } from "../e2e/support/front_page.mjs";
+import { PROTOTYPES, cardOf } from "../e2e/support/front_page.mjs";
 
 const BUILD_MS = 30 * 60_000;
 const sites = join(process.env.CARGO_TARGET_DIR, "xtask");
@@ -97,7 +97,7 @@ test("each step opens what waits for it, and no tab in use reloads", { timeout: 
   const front = await run.tab("");
   await started(front);
   for (const slug of [...PROTOTYPES, "blog"]) {
-    await front.locator(`a.card[href="#/lab/${slug}"]`).click();
+    await front.locator(cardOf(slug)).click();
     await front.locator(".stage .fit svg").first().waitFor();
     await front.getByTitle("All labs").click();
   }

@@ -8,3 +8,6 @@ export async function fromMenu(page, name) {
   await page.getByRole("button", { name: "More", exact: true }).click();
   await page.getByRole("link", { name, exact: true }).click();
 }
+
+// The selector of a lab's card, which leads to its story or to Play.
+export const cardOf = (slug) => `a.card:is([href="#/lab/${slug}"], [href="#/lab/${slug}?tab=play"])`;

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 import { resize } from "./chromium.mjs";
 import { done, run } from "./experiments.mjs";
-import { PROTOTYPES } from "./front_page.mjs";
+import { PROTOTYPES, cardOf } from "./front_page.mjs";
 import { follow, tab } from "./lab.mjs";
 
 const [WIDE, PHONE] = [{ width: 1280, height: 800 }, { width: 390, height: 844 }];
@@ -80,7 +80,7 @@ const CHECKS = {
 // `note` gets each answer with its time.
 export async function checkTabs(page, lab, note) {
   await follow(page, "#/");
-  const card = page.locator(`.gallery a.card[href="#/lab/${lab.slug}"]`);
+  const card = page.locator(`.gallery ${cardOf(lab.slug)}`);
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await card.hover();
   // A prototype's card keeps its sketch.
