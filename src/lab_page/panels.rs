@@ -39,14 +39,18 @@ impl LabPage {
         session: &Session,
     ) -> [Option<Html>; 4] {
         let (lab, chosen) = (ctx.props().lab, self.show.tab);
-        let check = lab.card.check.map(|_| self.check_panel(ctx, session));
+        let check = lab.card.check.map(|_| {
+            let next = self.next_lab(ctx).filter(|_| self.taken.next().is_none());
+            let onward = next.map(|next| Html::from(tag!(div, class: "onward-bar").child(next)));
+            html! { <>{self.check_panel(ctx, session)}{onward}</> }
+        });
         let real = (lab.real)().map(|_| {
             let (wanted, on_want) = (ctx.props().real.clone(), self.on_want.clone());
             let onward = Steps::of(&lab).map(|_| {
                 let button = tag!(button, class: "go")
                     .clicked(ctx.link().callback(|_| PageMsg::BreakAfterReal))
                     .text("Next: break it, in the simulation →");
-                Html::from(tag!(div, class: "real-onward").child(button))
+                Html::from(tag!(div, class: "onward-bar").child(button))
             });
             html! { <><RealTab {lab} is_shown={chosen == Tab::Real} {wanted} {on_want} />{onward}</> }
         });

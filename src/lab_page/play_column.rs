@@ -123,11 +123,15 @@ impl LabPage {
         let read = tag!(button, class: "place")
             .clicked(ctx.link().callback(|_| PageMsg::ReadCode))
             .text("Read the code");
-        let next = roles::after(ctx.props().lab.card.slug).map(|next| {
-            let name = next.card.title.split([':', ',']).next().unwrap_or_default();
-            tag!(a, href: Route::lab(next.card.slug).write() + "?tab=play", class: self.taken.next().is_none().then_some("is-next"))
-                .text(["Next: ", name, " →"].concat())
-        });
-        tag!(div, class: "read-code").child(read).maybe(next)
+        tag!(div, class: "read-code").child(read).maybe(self.next_lab(ctx))
+    }
+
+    /// The link to the next lab on the path, which has the accent colour after the three steps.
+    pub(super) fn next_lab(&self, ctx: &Context<Self>) -> Option<Tag> {
+        let next = roles::after(ctx.props().lab.card.slug)?.card;
+        let name = next.title.split([':', ',']).next().unwrap_or_default();
+        let class = self.taken.next().is_none().then_some("is-next");
+        let link = tag!(a, href: Route::lab(next.slug).write() + "?tab=play", class: class);
+        Some(link.text(["Next: ", name, " →"].concat()))
     }
 }

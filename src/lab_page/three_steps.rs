@@ -209,7 +209,7 @@ impl LabPage {
             .find(|law| law.is_listed && matches!(law.verdict, Verdict::Broken(_)));
         let broken = broken
             .filter(|_| result.is_some())
-            .map(|law| ["✕ Violated: “", label(law.name), "”"].concat());
+            .map(|law| ["✕\u{a0}Violated: “", label(law.name), "”"].concat());
         let share =
             tag!(button, class: "place", "aria-disabled": result.is_none().then_some("true"))
                 .clicked(ctx.link().callback(|_| PageMsg::Share(Wanted::Link)))

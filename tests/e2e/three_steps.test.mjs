@@ -17,7 +17,7 @@ const LABS = {
   snowflake: [/^Worker A made your id, \d{18}/, "Give B the worker id of A", /^Worker B made a duplicate/],
   blog: [/^Ada’s post is stored on shard 2/, "Crash the shard with Ada’s posts", /lacks the posts of Ada: shard 2/],
   "two-phase-commit": [/ramen is confirmed/, "Crash the coordinator", /^Both services are blocked.*tacos/],
-  "blocking-queue": [/^You put a1.* 1 item\./, "Kill the thread that holds the lock", /Your get waits for ever/],
+  "blocking-queue": [/^You put a1.* 1 item\./, "Kill the thread that holds the lock", /A get now waits for ever/],
   threads: [/^One thread took .* Without the GIL/, "Crash a worker during the job", /all four threads died.* 3 of the 4/],
   websocket: [/“hello” reached the page in 120 ms/, "Cut the connections mid-message", /broke with “hello”.*resent/],
   chat: [/^Bob got .*Pizza at 7/, "Crash the server while Ada sends", /crashed while .*resent it\. Bob got it once/],
@@ -56,13 +56,14 @@ for (const [viewport, colorScheme] of [[STILL.viewport, "light"], [{ width: 390,
       await button(page, "prove").click();
       await page.locator(".check-panel", { hasText: question }).waitFor();
       await page.waitForURL(/question=/);
+      await assertOnFirstScreen(page.locator(".check-panel a.is-next"));
       await page.goBack();
       await says(page, broken);
       const progress = await page.evaluate((slug) => localStorage.getItem(`faultline.progress.${slug}`), slug);
       assert.equal(progress, "used broken proved");
       const next = PROTOTYPES[PROTOTYPES.indexOf(slug) + 1];
       if (PROTOTYPES.includes(slug) && next) {
-        assert.equal(await page.locator("a.is-next").getAttribute("href"), `#/lab/${next}?tab=play`);
+        assert.equal(await page.locator(".side a.is-next").getAttribute("href"), `#/lab/${next}?tab=play`);
       }
     }
     assert.deepEqual(complaints, []);

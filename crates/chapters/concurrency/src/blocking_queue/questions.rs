@@ -44,6 +44,16 @@ const CHECK: &[CheckQuestion] = &[
     .with_budgets("spurious wake-ups=1")
     .with_cures(&[Cure::new("A woken thread tests again: “while”, not “if”", "guard=if")
         .between("With a “while” loop", "With an “if” test")]),
+    CheckQuestion::new(
+        "killed",
+        "Can one killed thread leave all the others waiting for ever?",
+        NO_DEADLOCK,
+    )
+    .of("two producers, one consumer and a queue with one slot", "one-condition&conditions=two")
+    .with_budgets("threads killed=1")
+    .with_cures(&[Cure::new("No thread is killed", "")
+        .between("While all threads are alive", "If a thread is killed")
+        .with_budgets("threads killed=0")]),
 ];
 
 const SYSTEM: &str = "one producer and one consumer, with 50 items a second at random";

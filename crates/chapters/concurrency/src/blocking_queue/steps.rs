@@ -8,7 +8,7 @@ use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::counted;
 use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
 
-pub(super) const STEPS: Steps = Steps::new(outcome, fault, "deadlock");
+pub(super) const STEPS: Steps = Steps::new(outcome, fault, "killed");
 
 /// One request takes the lock and dies with it. The next one meets that lock.
 fn fault(script: &mut Script) -> Option<String> {
@@ -122,7 +122,7 @@ fn stuck(frame: &Frame<'_, BlockingQueue>, dead: Thread) -> Outcome {
         Some(thread)
             if state.thread(thread).task == Task::Get && state.buffers[0].ring.count > 0 =>
         {
-            format!("Your get waits for ever, though the queue holds {}.", items(state))
+            format!("A get now waits for ever, though the queue holds {}.", items(state))
         }
         Some(thread) => format!("{} waits for ever.", request(frame, thread)),
         None => "Every further put or get will wait for ever.".to_owned(),

@@ -51,6 +51,15 @@ const CHECK: &[CheckQuestion] = &[
             .between("With steady clocks", "After a clock jump")
             .with_budgets("movements=0"),
     ]),
+    CheckQuestion::new(
+        "shared-id",
+        "Can two workers make the same id if they share a worker id?",
+        UNIQUE,
+    )
+    .of("two workers and two ids a tick", "restart=remembers&numbers=alike")
+    .with_budgets("movements=0")
+    .with_cures(&[Cure::new("Each worker id is unique", "numbers=own")
+        .between("With unique worker ids", "With a shared worker id")]),
 ];
 
 const MANY: &[ManyQuestion] = &[

@@ -10,7 +10,7 @@ use lab_kit::Lab;
 use lab_kit::measure::numbers::{counted, list};
 use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
 
-pub(super) const STEPS: Steps = Steps::new(outcome, fault, "duplicate");
+pub(super) const STEPS: Steps = Steps::new(outcome, fault, "shared-id");
 
 fn fault(script: &mut Script) -> Option<String> {
     script.settle()?;
