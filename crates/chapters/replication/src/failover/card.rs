@@ -1,5 +1,6 @@
 //! Card, presets and trials.
 
+use super::by_hand::{KNOBS, STEPS};
 use super::formulas::FORMULAS;
 use super::guide::GUIDE;
 use super::laws::{DISCARDED, KEPT, ONE, SPLIT, SURVIVED, TWO};
@@ -14,7 +15,7 @@ use lab_kit::guide::{Guide, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
-lab_kit::presets! { Failover::KNOBS;
+lab_kit::presets! { KNOBS;
     "takeover", "Repeated failovers", "seed=1",
         "Each leader crashes after a few writes. The followers elect another, and no acknowledged write is lost.";
     "steady", "A stable leader", "lifetime=0&seed=1",
@@ -34,6 +35,8 @@ lab_kit::presets! { Failover::KNOBS;
         "Two of three servers crash. The last one gets no second vote, so every write fails.";
     "five", "Five servers", "servers=5&every=0&lifetime=180&seed=1",
         "Elections only, to be measured. Ongaro’s formulas give 5.2 % split votes and 183 ms without a leader.";
+    "by-hand", "Three servers, by hand", "lifetime=0&every=0&by-hand=on&seed=1",
+        "Three servers keep one log, and s1 leads. Press “Write”, and watch your entry reach the followers.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -89,7 +92,8 @@ impl Lab for Failover {
             "In any order of messages and timeouts, does each new leader have every acknowledged write?",
         ),
     };
-    const KNOBS: &'static [Knob] = Failover::KNOBS;
+    const KNOBS: &'static [Knob] = KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] = &[(
         "mistake",
         &[
@@ -108,7 +112,7 @@ impl Lab for Failover {
     ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Raft at work", &["takeover", "steady", "five"]),
+        ("Raft at work", &["by-hand", "takeover", "steady", "five"]),
         ("Faults", &["two-leaders", "split-votes", "no-majority"]),
         ("Mistakes", &["early-ack", "blind-vote", "old-copies"]),
     ];
@@ -133,7 +137,7 @@ impl Lab for Failover {
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("crash the leader", "Which server wins the election?");
-    const USAGE: Usage = Usage::of(&["write "]);
+    const USAGE: Usage = STEPS.with(Usage::of(&["revive |write "]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = FORMULAS;

@@ -182,7 +182,7 @@ pub const SCENARIO: Scenario =
     Scenario::new("lifetime latency every elections", &[Work::Count("acknowledged")]);
 
 pub(super) const PLAY: Play = Play {
-    preset: "takeover",
+    preset: "by-hand",
     knob: "timeout",
     tested_by: &[(KEPT, &[Seen(SURVIVED)]), (ONE, &[Counted("elections", 1)])],
 };
@@ -219,6 +219,7 @@ pub const GUIDE: Guide = Guide {
         "split-votes",
         "no-majority",
         "five",
+        "by-hand",
     ],
     ..lesson::GUIDE
 };

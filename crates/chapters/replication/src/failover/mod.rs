@@ -3,6 +3,7 @@
 //! The rules are those of Raft, message by message. Each [`Mistake`](model::Mistake) leaves one rule out.
 //! A search bounds the number of elections, and with it the terms.
 
+mod by_hand;
 mod card;
 mod coverage;
 mod formulas;

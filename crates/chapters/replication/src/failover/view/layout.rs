@@ -1,5 +1,6 @@
 //! Where servers, logs and links stand.
 
+use super::Names;
 use crate::failover::log::Write;
 use crate::failover::model::State;
 use crate::failover::words::CLIENTS;
@@ -19,28 +20,38 @@ pub struct Layout {
     pub rows: Rect,
     /// The columns of the last entries.
     pub log: Log,
+    pub columns: usize,
     /// The size of names.
     pub name: Size,
+    /// How far the longest link bends to the left.
+    bow: f64,
     /// The length of each log, from s1 on.
     lengths: Vec<usize>,
 }
 
 impl Layout {
-    pub fn of(canvas: Canvas, state: &State) -> Layout {
+    /// On a phone, entries with the user's texts take some room from the links.
+    pub fn of(canvas: Canvas, state: &State, names: Names<'_>) -> Layout {
+        let shift = if names.0.is_some() { 20.0 } else { 0.0 };
         let lengths: Vec<_> =
             state.servers.iter().map(|it| state.writes.back(it.log).count()).collect();
-        let rows = canvas
-            .pick(Rect::new(304.0, 118.0, 348.0, 402.0), Rect::new(184.0, 94.0, 146.0, 326.0));
-        let columns = canvas.pick(4, 3);
+        let rows = canvas.pick(
+            Rect::new(304.0, 118.0, 348.0, 402.0),
+            Rect::new(184.0 - shift, 94.0, 146.0 + shift * 1.2, 326.0),
+        );
+        let columns =
+            canvas.pick(4, if names.0.is_some_and(|it| it.longest() > 5) { 2 } else { 3 });
         let end = lengths.iter().fold(columns, |longest, length| longest.max(*length)) + 1;
         let name = if canvas.is_wide && lengths.len() <= 5 { Size::Large } else { Size::Normal };
         Layout {
             canvas,
-            icons: canvas.pick(138.0, 72.0),
-            words: canvas.pick(180.0, 98.0),
+            icons: canvas.pick(138.0, 72.0 - shift),
+            words: canvas.pick(180.0, 98.0 - shift),
             rows,
             log: Log::new(rows.x, rows.width, end - columns..end),
+            columns,
             name,
+            bow: canvas.pick(112.0, 52.0 - shift * 0.8),
             lengths,
         }
     }
@@ -120,7 +131,7 @@ impl Layout {
     /// The link between two servers: a bow at the left.
     pub fn link(&self, from: u8, to: u8) -> Way {
         let far = f64::from(from.abs_diff(to)) / (self.lengths.len() - 1) as f64;
-        let bow = (-far * self.canvas.pick(112.0, 52.0), 0.0);
+        let bow = (-far * self.bow, 0.0);
         let end = |server: u8, other: u8| {
             let lean = (1.0 - far) * self.side() * if other > server { 0.4 } else { -0.4 };
             Place::new(self.icons - self.side() / 2.0 - 2.0, self.row(server).centre().y + lean)

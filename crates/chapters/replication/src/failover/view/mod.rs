@@ -3,7 +3,8 @@
 mod layout;
 mod notes;
 
-use super::log::{Fate, Write};
+use super::by_hand::{Client, YOURS};
+use super::log::{EMPTY, Fate, Write};
 use super::model::{Failover, Mistake, Role, Server, State};
 use super::words::{CLIENTS, Event, Message};
 use kernel::{Deed, Frame, Tone};
@@ -33,42 +34,70 @@ impl View for Failover {
     const POSTER: usize = 4;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        let Frame { model, state, .. } = *frame;
-        let layout = Layout::of(Canvas::of(scene.width), state);
-        let (mut shown, mut places) = (shown(frame, &layout), layout.places());
-        let copies = route_copies(frame, &layout, &mut shown, &mut places);
-        let word = layout.canvas.pick("entry ", "");
-        let mut picture = tag!(g)
-            .child(copies)
-            .maybe(mistake(model, &layout))
-            .child(clients(model, state, &layout))
-            .child(layout.log.header(layout.rows.y - 16.0, |index| format!("{word}{index}")));
-        for at in 1..=model.servers {
-            let vote = notes::vote(frame, at);
-            let note = notes::note(frame, at, vote);
-            // A node's body lies above the links.
-            let corner = layout.server(at);
-            let over_links = tag!(g, transform: moved(-corner.x, -corner.y));
-            shown.nodes[usize::from(at)].body =
-                over_links.maybe(vote.map(|vote| ballot(frame, &layout, at, vote))).into();
-            let row = tag!(g)
-                .child(server(frame, &layout, at))
-                .child(log(state, &layout, at))
-                .maybe(time_out(frame, &layout, at, scene))
-                .maybe(note.map(|note| remark(state, &layout, at, note)));
-            picture = picture.child(row);
-        }
-        draw::over(picture, shown, places, model.summary(state), &scene.hand)
+        picture(frame, scene, Names(None))
     }
 }
 
+/// What the writes are called: by the user's texts, or else by letters.
+#[derive(Clone, Copy)]
+pub(super) struct Names<'a>(pub Option<&'a Client>);
+
+impl Names<'_> {
+    fn of(self, write: Write) -> String {
+        match self.0 {
+            Some(client) if write != EMPTY => client.text(write).to_owned(),
+            _ => write.to_string(),
+        }
+    }
+}
+
+pub(super) fn picture(frame: &Frame<'_, Failover>, scene: &Scene, names: Names<'_>) -> Html {
+    let Frame { model, state, .. } = *frame;
+    let layout = Layout::of(Canvas::of(scene.width), state, names);
+    let (mut shown, mut places) = (shown(frame, &layout, names), layout.places());
+    let copies = route_copies(frame, &layout, &mut shown, &mut places);
+    let word = layout.canvas.pick("entry ", "");
+    // The mark of the user's entry needs room above it.
+    let above = if names.0.is_some() { 21.0 } else { 16.0 };
+    let mut picture = tag!(g)
+        .maybe(names.0.map(|_| slots(model, &layout)))
+        .child(copies)
+        .maybe(mistake(model, &layout))
+        .child(clients(model, state, &layout, names))
+        .child(layout.log.header(layout.rows.y - above, |index| format!("{word}{index}")));
+    for at in 1..=model.servers {
+        let vote = notes::vote(frame, at, names);
+        let note = notes::note(frame, at, vote, names);
+        // A node's body lies above the links.
+        let corner = layout.server(at);
+        let over_links = tag!(g, transform: moved(-corner.x, -corner.y));
+        shown.nodes[usize::from(at)].body =
+            over_links.maybe(vote.map(|vote| ballot(frame, &layout, at, vote))).into();
+        let row = tag!(g)
+            .child(server(frame, &layout, at))
+            .child(log(state, &layout, at, names))
+            .maybe(time_out(frame, &layout, at, scene))
+            .maybe(note.map(|note| remark(state, &layout, at, note, names)));
+        picture = picture.child(row);
+    }
+    let picture = picture.maybe(names.0.and_then(|_| yours(state, &layout)));
+    draw::over(picture, shown, places, model.summary(state), &scene.hand)
+}
+
 /// Menus, links and messages. Time-outs are bars of the picture, not clocks.
-fn shown(frame: &Frame<'_, Failover>, layout: &Layout) -> Shown {
+fn shown(frame: &Frame<'_, Failover>, layout: &Layout, names: Names<'_>) -> Shown {
     let mut shown = Shown::of(frame);
     shown.timers.clear();
+    if names.0.is_some() {
+        rename(frame, &mut shown, names);
+    }
     for message in &mut shown.messages {
         let is_reply = message.text.starts_with("has");
-        message.is_quiet = message.text == "heartbeat" || is_reply && !layout.is_roomy();
+        // Beside the user's wider entries, a phone has no room for words that no server will read.
+        let is_in_vain = names.0.is_some() && frame.state.server(message.to).role == Role::Down;
+        message.is_quiet = message.text == "heartbeat"
+            || is_reply && !layout.is_roomy()
+            || is_in_vain && !layout.canvas.is_wide;
     }
     for (at, it) in (1..).zip(&frame.state.servers) {
         shown.nodes[usize::from(at)].status =
@@ -79,6 +108,43 @@ fn shown(frame: &Frame<'_, Failover>, layout: &Layout) -> Shown {
         }
     }
     shown
+}
+
+/// Messages carry the user's texts, and no menu has a write without a text.
+fn rename(frame: &Frame<'_, Failover>, shown: &mut Shown, names: Names<'_>) {
+    for node in &mut shown.nodes {
+        node.menu.retain(|(action, _)| !action.starts_with("write"));
+    }
+    for booked in frame.agenda.iter() {
+        let (verb, log) = match booked.event {
+            Event::Arrive { message: Message::Append { log }, .. } => ("append ", log),
+            Event::Arrive { message: Message::Stored { log }, .. } => ("has ", log),
+            _ => continue,
+        };
+        if let Some(message) = shown.messages.iter_mut().find(|it| it.number == booked.number()) {
+            message.text = [verb, &names.of(log)].concat();
+        }
+    }
+}
+
+/// The empty places of the logs, so that they are seen before the first write.
+fn slots(model: &Failover, layout: &Layout) -> Tag {
+    let of = |at: u8| {
+        let free = (1..=layout.columns).map(move |more| layout.length(at) + more);
+        let is_shown = layout.length(at) == 0 || layout.cell(at, layout.length(at)).is_some();
+        free.filter_map(move |index| {
+            Some(layout.cell(at, index).filter(|_| is_shown)?.draw("vacant", 6.0))
+        })
+    };
+    tag!(g).children((1..=model.servers).flat_map(of))
+}
+
+/// The place that the page marks as the user's. Texts can repeat, so it has a label of its own.
+fn yours(state: &State, layout: &Layout) -> Option<Tag> {
+    let leader = state.leader()?;
+    let Rect { x, y, width, height } = layout.cell(leader, layout.length(leader))?;
+    let place = tag!(rect, fill: "none", x: x, y: y, width: width, height: height);
+    Some(place.child(tag!(title).text(YOURS)))
 }
 
 /// Lets each copy travel from its entry in the leader's log to the same place in the follower's, along an arrow.
@@ -142,7 +208,7 @@ fn mistake(model: &Failover, layout: &Layout) -> Option<Label> {
 }
 
 /// The clients, and the answers to their latest writes.
-fn clients(model: &Failover, state: &State, layout: &Layout) -> Tag {
+fn clients(model: &Failover, state: &State, layout: &Layout, names: Names<'_>) -> Tag {
     let (canvas, area) = (layout.canvas, layout.server(CLIENTS));
     let (colour, status) = match state.leader() {
         None if state.present() < model.majority() => (Colour::Lost, "✕ no majority".to_owned()),
@@ -153,25 +219,34 @@ fn clients(model: &Failover, state: &State, layout: &Layout) -> Tag {
         }
     };
     let latest = state.writes.latest().0;
-    let slots = canvas.pick(7, 3);
+    let slots = if names.0.is_some() { layout.columns as u32 } else { canvas.pick(7, 3) };
+    let refused = names.0.and_then(Client::refused);
+    let first = latest.saturating_sub(slots - u32::from(refused.is_some())) + 1;
     let row = Rect::new(layout.rows.x, area.y + 4.0, layout.rows.width, area.height - 8.0);
-    let answer = |(nth, write): (usize, u32)| {
-        let (word, colour, fill) = match state.writes.get(Write(write)).fate {
+    let answer = |write: Write| {
+        let is_led = |at| state.writes.has(state.server(at).log, write);
+        let (word, colour, fill) = match state.writes.get(write).fate {
+            Fate::Open if names.0.is_some() && !state.which(Server::leads).any(is_led) => {
+                ("no ack", Colour::Wait, Fill::Dashed)
+            }
             Fate::Open => ("waits", Colour::Soft, Fill::Dashed),
             Fate::Acknowledged => ("acked", Colour::Soft, Fill::Wash),
             Fate::Lost => ("lost!", Colour::Lost, Fill::Solid),
         };
-        let tile = Tile::new(Write(write).to_string()).note(word).colour(colour).fill(fill);
-        tile.draw(row.column(nth, slots as usize, 4.0))
+        Tile::new(names.of(write)).note(word).colour(colour).fill(fill)
     };
+    let refused =
+        refused.map(|it| Tile::new(it).note("failed").colour(Colour::Lost).fill(Fill::Dashed));
+    let answers = (first..=latest).map(Write).map(answer).chain(refused).enumerate();
+    let name = if names.0.is_some() { "You" } else { "Clients" };
     let words = Place::new(layout.words, area.centre().y);
     let status = label(words.moved(0.0, 10.0), status).size(canvas.pick(Size::Normal, Size::Small));
     let rule = Rect::new(12.0, area.bottom() + 8.0, canvas.width - 24.0, 0.1);
     tag!(g)
         .child(icon(Icon::Client, Place::new(layout.icons, words.y), canvas.pick(40.0, 30.0)))
-        .child(label(words.moved(0.0, -9.0), "Clients").start().bold().size(layout.name))
+        .child(label(words.moved(0.0, -9.0), name).start().bold().size(layout.name))
         .child(status.start().colour(colour).within(row.x - words.x, 1))
-        .children((latest.saturating_sub(slots) + 1..=latest).enumerate().map(answer))
+        .children(answers.map(|(nth, tile)| tile.draw(row.column(nth, slots as usize, 4.0))))
         .child(rule.draw("hairline", 0.0))
 }
 
@@ -225,17 +300,20 @@ fn time_out(frame: &Frame<'_, Failover>, layout: &Layout, at: u8, scene: &Scene)
 }
 
 /// The end of a server's log. An entry is solid once it is acknowledged.
-fn log(state: &State, layout: &Layout, at: u8) -> Tag {
+fn log(state: &State, layout: &Layout, at: u8, names: Names<'_>) -> Tag {
     let (row, length) = (layout.row(at), layout.length(at));
     let entry = |index: usize| {
         let write = state.writes.back(state.server(at).log).nth(length.checked_sub(index)?)?;
         let entry = state.writes.get(write);
         let (sign, fill) =
             if entry.fate == Fate::Open { ("", Fill::Dashed) } else { (" ✓", Fill::Solid) };
-        let tile = Tile::new(format!("{write}{sign}")).size(layout.name).fill(fill);
+        let (cell, name) = (layout.cell(at, index)?, names.of(write));
+        let signed = [&name, sign].concat();
+        let text = Size::Small.fitting(&[&signed], cell.width - 4.0).unwrap_or(&name);
+        let tile = Tile::new(text).size(layout.name).fill(fill);
         let word = if entry.term < 10 || layout.canvas.is_wide { "term " } else { "t" };
         let tile = tile.note(format!("{word}{}", entry.term)).colour(colour_of(entry.term));
-        Some(tile.draw(layout.cell(at, index)?))
+        Some(tile.draw(cell))
     };
     let is_behind = length > 0 && layout.cell(at, length).is_none();
     let end = label(row.centre(), format!("ends at entry {length}")).note();
@@ -244,13 +322,14 @@ fn log(state: &State, layout: &Layout, at: u8) -> Tag {
 }
 
 /// What has happened at a server: a sentence, a ring around the entry that is meant, and its gap in another log.
-fn remark(state: &State, layout: &Layout, at: u8, note: Note) -> Tag {
+fn remark(state: &State, layout: &Layout, at: u8, note: Note, names: Names<'_>) -> Tag {
     let Note { text, colour, about, lacking } = note;
     let index = about.and_then(|write| layout.index(state, at, write));
     let ring = index.and_then(|index| layout.cell(at, index)).map(|it| spotlight(it, colour));
     let gap = lacking.zip(index).filter(|(other, index)| layout.length(*other) < *index);
     let gap = gap.and_then(|(other, index)| {
-        let tile = Tile::new(format!("no {}", about?)).size(layout.name).colour(Colour::Lost);
+        let tile =
+            Tile::new(format!("no {}", names.of(about?))).size(layout.name).colour(Colour::Lost);
         Some(tile.fill(Fill::Dashed).draw(layout.cell(other, index)?))
     });
     let size = if layout.canvas.is_wide && layout.is_roomy() { Size::Normal } else { Size::Small };

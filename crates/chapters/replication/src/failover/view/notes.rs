@@ -1,5 +1,6 @@
 //! What there is to say about a server: its vote, and what has become of its entries.
 
+use super::Names;
 use crate::failover::log::{Fate, Write};
 use crate::failover::model::{Failover, Mistake, Role, Server};
 use crate::failover::words::Fact;
@@ -24,9 +25,10 @@ pub struct Note {
     pub lacking: Option<u8>,
 }
 
-/// The facts since the write before the last one, the latest first.
-fn news<'a>(frame: &Frame<'a, Failover>) -> impl Iterator<Item = &'a Fact> {
-    let mut writes = 0;
+/// The facts since the write before the last one, the latest first. The user's own writes come slowly, so there
+/// the last one counts.
+fn news<'a>(frame: &Frame<'a, Failover>, names: Names<'_>) -> impl Iterator<Item = &'a Fact> {
+    let mut writes = u8::from(names.0.is_some());
     frame.recent.iter().rev().map(|told| &told.fact).take_while(move |fact| {
         writes += u8::from(matches!(fact, Fact::Took { .. }));
         writes < 2
@@ -34,9 +36,9 @@ fn news<'a>(frame: &Frame<'a, Failover>) -> impl Iterator<Item = &'a Fact> {
 }
 
 /// A server's latest answer, unless it or the candidate has crashed or timed out since.
-pub fn vote(frame: &Frame<'_, Failover>, voter: u8) -> Option<Vote> {
+pub fn vote(frame: &Frame<'_, Failover>, voter: u8, names: Names<'_>) -> Option<Vote> {
     let mut changed = 0_u8;
-    let vote = news(frame).find_map(|fact| match *fact {
+    let vote = news(frame, names).find_map(|fact| match *fact {
         Fact::Voted { server, candidate } if server == voter => {
             Some(Vote { candidate, refusal: None })
         }
@@ -61,35 +63,44 @@ pub fn is_blind(frame: &Frame<'_, Failover>, candidate: u8) -> bool {
 }
 
 /// The weightiest thing that is true of a server now.
-pub fn note(frame: &Frame<'_, Failover>, at: u8, vote: Option<Vote>) -> Option<Note> {
-    harm(frame, at).or_else(|| answer(frame, at, vote?)).or_else(|| role(frame, at))
+pub fn note(
+    frame: &Frame<'_, Failover>,
+    at: u8,
+    vote: Option<Vote>,
+    names: Names<'_>,
+) -> Option<Note> {
+    harm(frame, at, names)
+        .or_else(|| answer(frame, at, vote?, names))
+        .or_else(|| role(frame, at, names))
 }
 
 /// An entry that is overwritten, lost, or acknowledged too early.
-fn harm(frame: &Frame<'_, Failover>, at: u8) -> Option<Note> {
+fn harm(frame: &Frame<'_, Failover>, at: u8, names: Names<'_>) -> Option<Note> {
     let Frame { model, state, .. } = *frame;
     let (writes, own) = (&state.writes, state.server(at).log);
-    let discarded = news(frame).find_map(|fact| match *fact {
+    let discarded = news(frame, names).find_map(|fact| match *fact {
         Fact::Discarded { server, write } if server == at => Some(write),
         _ => None,
     });
     let lost = writes.back(own).take(4).find(|write| writes.get(*write).fate == Fate::Lost);
     let (text, colour, about) = match (discarded, lost) {
         (Some(write), _) if writes.get(write).fate == Fate::Open => {
-            (format!("discards {write}: it was never acknowledged"), Colour::Wait, None)
+            (format!("discards {}: it was never acknowledged", names.of(write)), Colour::Wait, None)
         }
         (Some(write), _) => {
             let after = writes.get(write).after;
             let instead = writes.back(own).take(4).find(|it| writes.get(*it).after == after);
-            (format!("{write} was here, and is overwritten"), Colour::Lost, instead)
+            (format!("{} was here, and is overwritten", names.of(write)), Colour::Lost, instead)
         }
-        (_, Some(write)) => {
-            (format!("{write} was acked, but the new leader lacks it"), Colour::Lost, lost)
-        }
+        (_, Some(write)) => (
+            format!("{} was acked, but the new leader lacks it", names.of(write)),
+            Colour::Lost,
+            lost,
+        ),
         _ if writes.get(own).fate == Fate::Acknowledged
             && copies(frame, own) < model.majority() =>
         {
-            (format!("{own} is acked, but no majority has it"), Colour::Lost, Some(own))
+            (format!("{} is acked, but no majority has it", names.of(own)), Colour::Lost, Some(own))
         }
         _ => return None,
     };
@@ -97,7 +108,7 @@ fn harm(frame: &Frame<'_, Failover>, at: u8) -> Option<Note> {
 }
 
 /// A vote, or why it was refused.
-fn answer(frame: &Frame<'_, Failover>, at: u8, vote: Vote) -> Option<Note> {
+fn answer(frame: &Frame<'_, Failover>, at: u8, vote: Vote, names: Names<'_>) -> Option<Note> {
     let (state, candidate) = (frame.state, vote.candidate);
     let Some(refusal) = vote.refusal else {
         let colour = if is_blind(frame, candidate) { Colour::Lost } else { Colour::Ok };
@@ -109,7 +120,7 @@ fn answer(frame: &Frame<'_, Failover>, at: u8, vote: Vote) -> Option<Note> {
     let is_behind = refusal.contains("older");
     let about = is_behind.then_some(own).filter(|own| !state.writes.has(theirs, *own));
     let text = match about {
-        Some(write) => format!("no vote for s{candidate}, which lacks {write}"),
+        Some(write) => format!("no vote for s{candidate}, which lacks {}", names.of(write)),
         None if is_behind => format!("no vote for s{candidate}: its log was older"),
         None => format!("no vote for s{candidate}: voted or has a leader"),
     };
@@ -117,7 +128,7 @@ fn answer(frame: &Frame<'_, Failover>, at: u8, vote: Vote) -> Option<Note> {
 }
 
 /// How a candidate or a leader gets on.
-fn role(frame: &Frame<'_, Failover>, at: u8) -> Option<Note> {
+fn role(frame: &Frame<'_, Failover>, at: u8, names: Names<'_>) -> Option<Note> {
     let Frame { model, state, .. } = *frame;
     let (it, needed, all) = (state.server(at), model.majority(), model.servers);
     let is_rival = |other| other != at && state.server(other).term == it.term;
@@ -134,12 +145,14 @@ fn role(frame: &Frame<'_, Failover>, at: u8) -> Option<Note> {
         _ if state.which(Server::leads).any(is_rival) => {
             (format!("term {} has two leaders", it.term), Colour::Lost)
         }
-        _ if news(frame).any(is_elected) => (format!("took over in term {}", it.term), Colour::Ok),
+        _ if news(frame, names).any(is_elected) => {
+            (format!("took over in term {}", it.term), Colour::Ok)
+        }
         _ => {
             let write = state.writes.back(it.log).next()?;
             let (count, entry) = (copies(frame, write), state.writes.get(write));
             let verb = if count == 1 { "has" } else { "have" };
-            let text = format!("{count} of {all} {verb} {write}");
+            let text = format!("{count} of {all} {verb} {}", names.of(write));
             match entry.fate {
                 Fate::Open if count >= needed && entry.term == it.term => {
                     (text + ": waits for a reply", Colour::Soft)
@@ -168,7 +181,7 @@ mod tests {
 
     fn said(run: &Run, server: u8) -> Option<String> {
         let frame = World::<Failover>::frame(run.machine(), run.playhead().at)?;
-        Some(note(&frame, server, vote(&frame, server))?.text)
+        Some(note(&frame, server, vote(&frame, server, Names(None)), Names(None))?.text)
     }
 
     #[test]
