@@ -7,7 +7,7 @@ use super::{FailureDetector, lesson, rules::State, words::Action};
 use kernel::{Knob, Standing, sweep::Length};
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
-use lab_kit::guide::Guide;
+use lab_kit::guide::{Guide, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
@@ -32,6 +32,8 @@ lab_kit::presets! { FailureDetector::KNOBS;
         "Each sender stops at the first receiver that already knows. About a sixth never learn.";
     "phi", "Phi accrual", "detector=phi&jitter=1000&seed=1",
         "Heartbeats arrive unevenly, so each server lengthens its own timeout.";
+    "by-hand", "A thousand servers, by hand", "detector=gossip&servers=1000&seed=1",
+        "Each dot is a server, and only s2 gets the heartbeats of s1. Press “Crash s1”, and watch the news spread.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -124,9 +126,9 @@ impl Lab for FailureDetector {
     ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Gossip", &["by-hand", "rumour", "dies-out"]),
         ("Heartbeats", &["heartbeats", "bad-link", "majority", "phi"]),
         ("SWIM", &["slow", "helpers", "swim", "any-time"]),
-        ("Gossip", &["rumour", "dies-out"]),
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = &[
         (
@@ -150,6 +152,7 @@ impl Lab for FailureDetector {
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("freeze s1 for ten seconds", "Do the others declare it dead?");
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["crash", "pause|resume"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = FORMULAS;

@@ -193,8 +193,8 @@ pub const SCENARIO: Scenario =
     Scenario::new("servers fault loss jitter fault-after", &[Work::Seen(KNOWN)]);
 
 pub(super) const PLAY: Play = Play {
-    preset: "heartbeats",
-    knob: "fault",
+    preset: "by-hand",
+    knob: "detector",
     tested_by: &[
         (
             ACCURATE,

@@ -6,6 +6,7 @@
 
 mod card;
 mod coverage;
+mod episode;
 mod formulas;
 mod gossip;
 mod guide;
@@ -17,6 +18,7 @@ mod questions;
 mod rules;
 #[cfg(test)]
 mod scenarios;
+mod steps;
 mod swim;
 #[cfg(test)]
 mod tests;

@@ -1,5 +1,6 @@
 //! The cluster as a model: laws, measurements and user actions.
 
+use super::episode::Episode;
 use super::knobs::{Detector, FailureDetector, ROUNDS};
 use super::rules::{Counts, Load, State, Step};
 use super::words::Status::{Alive, Dead};
@@ -112,6 +113,7 @@ impl Model for FailureDetector {
                 cx.tell(Fact::Cleared);
             }
         }
+        state.ledger.0.episode = state.ledger.0.episode.take().map(|it| it.continued(self, state));
         let is_told = self.detector == Detector::Gossip && state.servers[1].belief.status == Dead;
         if !(state.truth == Down && (state.all(Dead) || is_told && state.is_quiet())) {
             cx.after_once(self.round(), Event::Round);
@@ -119,7 +121,8 @@ impl Model for FailureDetector {
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
-        Step { lab: self, state, cx }.act(action);
+        Step { lab: self, state, cx }.act(action.clone());
+        state.ledger.0.episode = Some(Episode::begin(action, state));
         cx.after_once(self.round(), Event::Round);
     }
 

@@ -1,5 +1,6 @@
 //! The state, and the rules that all detectors share: rounds, faults, time-outs and the network.
 
+use super::episode::Episode;
 use super::gossip::Rumour;
 use super::knobs::{Detector, FailureDetector, Fault, ROUNDS};
 use super::words::Status::{Alive, Dead, Suspect};
@@ -88,6 +89,7 @@ pub struct Ledger {
     /// The messages that spread rumours.
     pub gossip: u64,
     pub load: Load,
+    pub(super) episode: Option<Episode>,
 }
 
 /// The cost of watching s1 while it runs.

@@ -116,6 +116,7 @@ pub fn crowd(frame: &Frame<'_>, canvas: Canvas, hand: &Callbacks) -> Html {
         .child(messages(frame, &field))
         .child(watched(state, s1.centre(), s1.width))
         .maybe(refutation(frame, s1.at(0.5, 0.0)))
+        .maybe(false_positive(frame, s1.at(0.5, 0.0)))
         .maybe(first(frame, &field, canvas))
         .maybe(model.gossips().then(|| key(model)))
         .child(tally(frame, alive, canvas))
@@ -163,6 +164,14 @@ fn refutation(frame: &Frame<'_>, above: Place) -> Option<Tag> {
         .colour(Colour::Ok)
         .fill(Fill::Outline);
     is_news.then(|| words.draw(Rect::around(above.moved(0.0, -21.0), 112.0, 36.0)))
+}
+
+/// Without these words, a paused server among crosses would look like a crashed one.
+fn false_positive(frame: &Frame<'_>, above: Place) -> Option<Tag> {
+    let is_wrong = frame.state.truth == Standing::Paused && frame.state.counts.dead > 0;
+    let words =
+        Tile::new("False positive").note("s1 is alive").colour(Colour::Lost).fill(Fill::Outline);
+    is_wrong.then(|| words.draw(Rect::around(above.moved(0.0, -21.0), 112.0, 36.0)))
 }
 
 /// The server that has begun a rumour, while few others know.
