@@ -39,7 +39,10 @@ impl Lab for IdSchemes {
     });
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Latency and outages", &["fair-weather", "overload", "centre-crashes", "cut-off", "gaps"]),
+        (
+            "Latency and outages",
+            &["by-hand", "fair-weather", "overload", "centre-crashes", "cut-off", "gaps"],
+        ),
         ("Clocks and chance", &["clock-back", "eight-random-bits", "two-random-bits"]),
         (
             "Duplicates",
@@ -61,7 +64,7 @@ impl Lab for IdSchemes {
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("crash the central server", "Which schemes still give ids?");
-    const USAGE: Usage = Usage::of(&["request 1", "request 2"]);
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["request 1", "request 2"]));
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const FAMILIES: &'static [&'static [&'static str]] = metrics::FAMILIES;

@@ -234,7 +234,7 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "fair-weather",
+    preset: "by-hand",
     knob: "writers",
     tested_by: &[
         (COUNTER, &[Counted("counter", 2)]),
@@ -259,6 +259,7 @@ pub(super) const GUIDE: Guide = Guide {
         "hurried-shard",
         "forgetful-worker",
         "two-random-bits",
+        "by-hand",
     ],
     ..lesson::GUIDE
 };

@@ -36,6 +36,7 @@ pub mod scheme;
 pub mod score;
 mod server;
 pub mod state;
+mod steps;
 mod stride;
 mod telling;
 #[cfg(test)]

@@ -54,4 +54,7 @@ lab_kit::presets! { super::knobs::KNOBS;
          repair=0&shards=1&writers=2&random-bits=two&seed=1&cues=AaXX0X_AaXX0X",
         "The model checker tries every random value. With two random bits, two requests are enough to give \
          an id twice. With 122 bits this is very unlikely, but possible.";
+    "by-hand", "One request, by hand", "writers=2&request-every=0&skew=0&repair=0&seed=1",
+        "A writer is a server that needs an id for each new row. Ask one for an id, and six schemes \
+         answer the same request.";
 }

@@ -146,7 +146,7 @@ pub(super) fn sign(fact: &Fact) -> Option<Sign> {
 
 pub(super) fn action(action: &Action) -> String {
     match action {
-        Action::Request(of) => format!("send a request to {}", writer(*of)),
+        Action::Request(of) => format!("get an id at {}", writer(*of)),
         Action::Break(Trouble::Down(of)) => format!("crash {}", node(*of)),
         Action::Break(Trouble::Cut(of)) => format!("disconnect {}", writer(*of)),
         Action::Break(Trouble::Clock(of)) => format!("set the clock of {} back", writer(*of)),

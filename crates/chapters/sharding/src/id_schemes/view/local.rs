@@ -10,6 +10,7 @@ use widgets::tag::Tag;
 use super::rows::{self, End, Row};
 use super::{ROWS, scores};
 use crate::id_schemes::IdSchemes;
+use crate::id_schemes::id::Id;
 use crate::id_schemes::model::Given;
 use crate::id_schemes::scheme::Scheme;
 
@@ -50,8 +51,13 @@ fn width(scheme: Scheme, size: Size) -> f64 {
     places(scheme, Rect::default(), size).map(|(.., place)| place.width).sum()
 }
 
-/// A whole id. A Snowflake id is hexadecimal here, for its parts have no decimal digits of their own.
-fn cell(rows: &[Row], row: &Row, scheme: Scheme, rect: Rect, size: Size) -> Tag {
+/// The digits of an id. A Snowflake id is hexadecimal here, for its parts have no decimal digits of their own.
+pub fn written(id: Id, scheme: Scheme) -> String {
+    if scheme == Scheme::Snowflake { format!("{:016x}", id.0) } else { id.whole(scheme) }
+}
+
+/// A whole id.
+pub fn cell(rows: &[Row], row: &Row, scheme: Scheme, rect: Rect, size: Size) -> Tag {
     let said = |words: &'static str, colour| {
         tag!(g).child(label(rect.at(0.0, 0.5), words).start().size(size).colour(colour).bold())
     };
@@ -61,9 +67,7 @@ fn cell(rows: &[Row], row: &Row, scheme: Scheme, rect: Rect, size: Size) -> Tag 
         Some(End::Failed) => return said("✕ no id", Colour::Lost),
         None => return tag!(g),
     };
-    let whole = given.id.whole(scheme);
-    let text =
-        if scheme == Scheme::Snowflake { format!("{:016x}", given.id.0) } else { whole.clone() };
+    let (whole, text) = (given.id.whole(scheme), written(given.id, scheme));
     let (is_duplicate, mut letters) = (rows::is_duplicate(rows, &given), text.chars());
     let part = |(_, count, colour, place): (&str, usize, Colour, Rect)| {
         let (is_solid, colour) =
@@ -77,7 +81,7 @@ fn cell(rows: &[Row], row: &Row, scheme: Scheme, rect: Rect, size: Size) -> Tag 
 }
 
 /// The names of the parts, above a rectangle.
-fn part_names(scheme: Scheme, rect: Rect, size: Size) -> Tag {
+pub fn part_names(scheme: Scheme, rect: Rect, size: Size) -> Tag {
     let name = |(name, _, colour, place): (&'static str, usize, Colour, Rect)| {
         let at = |right: f64| {
             label(place.at(right, 0.0).moved(0.0, -9.0), name).note().colour(colour).bold()

@@ -8,6 +8,7 @@ mod properties;
 mod remote;
 mod rows;
 mod scores;
+mod single;
 mod words;
 
 use kernel::Frame;
@@ -46,6 +47,7 @@ impl View for IdSchemes {
             "servers" => {
                 remote::columns(frame, (&rows::latest(frame, ROWS - 1), ROWS - 1), area, canvas)
             }
+            _ if single::suits(frame.model) => single::draw(frame, area, canvas),
             _ => all(frame, area, canvas),
         };
         canvas.svg(frame.model.summary(frame.state)).child(picture).into()

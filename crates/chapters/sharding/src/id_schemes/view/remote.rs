@@ -17,7 +17,7 @@ use crate::id_schemes::stride::{Shard, Stretch};
 const SCHEMES: [(Scheme, &str); 3] =
     [(Scheme::Counter, "Counter"), (Scheme::Leases, "Ranges"), (Scheme::Stride, "Stride")];
 /// A wait that fills its bar.
-const LONG: Span = Span::millis(800);
+pub const LONG: Span = Span::millis(800);
 
 /// A server or a writer that has numbers to give.
 struct Source {
@@ -222,7 +222,7 @@ fn cell(state: &State, rows: &[Row], row: &Row, scheme: Scheme, rect: Rect) -> T
 }
 
 /// The shard that gave a number. A duplicate is taken to be from the newer shard, while it is that shard's last.
-fn shard_of(state: &State, given: &Given) -> String {
+pub fn shard_of(state: &State, given: &Given) -> String {
     let number = given.id.0 as u64;
     let has = |run: &Stretch| {
         (run.from..=run.to).contains(&number) && (number - run.from).is_multiple_of(run.stride)

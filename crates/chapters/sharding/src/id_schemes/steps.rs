@@ -1,0 +1,204 @@
+//! The three steps of *Play*: get an id, crash the central server, and ask whether a crash can repeat a number.
+
+use super::model::{Action, Fact, Given, IdSchemes, Node, Trouble};
+use super::scheme::Scheme;
+use super::state::State;
+use super::telling;
+use kernel::{Frame, Machine, Span, Tone};
+use lab_kit::measure::numbers::{duration, list};
+use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+
+pub(super) const STEPS: Steps =
+    Steps { script: Some("fair-weather"), ..Steps::new(outcome, fault, "counter") };
+
+/// The central server crashes first, and then the shard of the next row. The writer is one that has leased numbers.
+fn fault(script: &mut Script) -> Option<String> {
+    script.settle()?;
+    let state = script.frame::<IdSchemes>()?.state;
+    let up = || (0..).zip(&state.writers).filter(|(_, it)| it.is_up);
+    let (writer, _) = up().find(|(_, it)| it.stock.left() > 0).or_else(|| up().next())?;
+    let request = telling::write(&Action::Request(writer));
+    let crash = |node| telling::write(&Action::Break(Trouble::Down(node)));
+    if state.is_centre_up {
+        script.act(&crash(Node::Centre))?;
+        script.act(&request)?;
+        return Some("Crash the central server".to_owned());
+    }
+    script.act(&request)?;
+    let shard = script.frame::<IdSchemes>()?.state.open.back()?.shard;
+    script.act(&crash(Node::Shard(shard)))?;
+    Some(format!("Crash shard {} during a request", shard + 1))
+}
+
+fn outcome(machine: &dyn Machine) -> Option<Outcome> {
+    let frame = frame::<IdSchemes>(machine)?;
+    let newest = facts(&frame).find(|it| !matches!(it, Fact::Leased(..) | Fact::Wasted(..)))?;
+    let number = frame.state.asked;
+    let of_request = match (newest, Request::latest(&frame)) {
+        _ if let Some(open) = frame.state.open.back().filter(|it| it.request == number) => {
+            let names = names(open.lacks.iter());
+            Outcome::pending(&format!("Request {number} still waits for an id from {names}."))
+        }
+        // A repair that comes by itself must not hide the harm.
+        (Fact::Mended(_), Some(request)) if !request.failed.is_empty() => {
+            let (names, mended) = (names(request.failed.into_iter()), telling::say(newest).text);
+            Outcome::new(
+                Tone::Wait,
+                &format!("Request {number} got no id from {names}. Since then, {mended}."),
+            )
+        }
+        (Fact::Broke(_) | Fact::Mended(_) | Fact::ShardAdded(..), _) | (_, None) => {
+            return Some(Outcome::of_change(&telling::say(newest), "Get an id."));
+        }
+        (_, Some(request)) => request.outcome(frame.state),
+    };
+    Some(of_request.marking(format!("request {number}")))
+}
+
+/// Schemes within a sentence.
+fn names(schemes: impl Iterator<Item = Scheme>) -> String {
+    let name = |scheme: Scheme| match scheme {
+        Scheme::Counter => "the counter",
+        Scheme::Leases => "the leased ranges",
+        Scheme::Stride => "the shard",
+        _ => scheme.name(),
+    };
+    list(&Vec::from_iter(schemes.map(|it| name(it).to_owned())))
+}
+
+/// A request that has ended in all schemes.
+struct Request {
+    writer: u8,
+    given: Vec<Given>,
+    failed: Vec<Scheme>,
+}
+
+impl Request {
+    fn latest(frame: &Frame<'_, IdSchemes>) -> Option<Request> {
+        let (mut given, mut failed, number) = (Vec::new(), Vec::new(), frame.state.asked);
+        for fact in facts(frame) {
+            match *fact {
+                Fact::Given(it) if it.request == number => given.push(it),
+                Fact::Failed { scheme, request, .. } if request == number => {
+                    failed.insert(0, scheme)
+                }
+                Fact::Asked(_, writer) => return Some(Request { writer, given, failed }),
+                _ => {}
+            }
+        }
+        None
+    }
+
+    fn given(&self, scheme: Scheme) -> Option<&Given> {
+        self.given.iter().find(|it| it.scheme == scheme)
+    }
+
+    fn outcome(&self, state: &State) -> Outcome {
+        let (number, writer) = (state.asked, self.writer + 1);
+        if let Some(Given { scheme, id, .. }) = self.given.iter().find(|it| it.is_again) {
+            let (id, name) = (id.short(*scheme), names([*scheme].into_iter()));
+            let text = format!(
+                "Request {number} got a duplicate from {name}: the id {id} had been given before."
+            );
+            return Outcome::new(Tone::Lost, &text);
+        }
+        let Some(counter) = self.given(Scheme::Counter).filter(|_| self.failed.is_empty()) else {
+            return Outcome::new(Tone::Lost, &self.failure(state));
+        };
+        let took = |given: &Given| duration(given.waited.as_secs_f64());
+        let contrast = match (self.given(Scheme::Snowflake), self.given(Scheme::Leases)) {
+            (Some(flake), _) if flake.waited > Span::ZERO => {
+                format!("The Snowflake id waited {} for the clock of writer {writer}.", took(flake))
+            }
+            (_, Some(leased)) if leased.waited == Span::ZERO => {
+                format!("Writer {writer} took {} from its leased range at once.", leased.id.0)
+            }
+            _ => format!("Writer {writer} made the UUIDs and the Snowflake id itself, at once."),
+        };
+        let (id, took) = (counter.id.0, took(counter));
+        let text = format!(
+            "Request {number} got six ids. The central counter answered {id} after {took}. {contrast}"
+        );
+        Outcome::new(Tone::Ok, &text)
+    }
+
+    fn failure(&self, state: &State) -> String {
+        let (number, writer) = (state.asked, self.writer + 1);
+        let lacks = |scheme| self.failed.contains(&scheme);
+        let is_centre = !state.is_centre_up && (lacks(Scheme::Counter) || lacks(Scheme::Leases));
+        let is_shard = lacks(Scheme::Stride) && state.shards.iter().any(|it| !it.is_up);
+        let why = match (&state.writers[usize::from(self.writer)], is_centre, is_shard) {
+            (it, ..) if !it.is_up => format!("writer {writer} crashed"),
+            (it, ..) if it.is_cut => format!("writer {writer} is disconnected"),
+            (_, true, true) => "their servers are down".to_owned(),
+            (_, true, _) => "the central server is down".to_owned(),
+            (_, _, true) => "a shard is down".to_owned(),
+            _ => "the timeout expired first".to_owned(),
+        };
+        let rest = match self.failed[..] {
+            [Scheme::Counter] if is_centre => {
+                format!(
+                    " Writer {writer} still had leased numbers, and four schemes never need that server."
+                )
+            }
+            [Scheme::Counter, Scheme::Leases] if is_centre => {
+                " The other four schemes never need that server.".to_owned()
+            }
+            _ if lacks(Scheme::Snowflake) => String::new(),
+            _ => " UUIDs and Snowflake ids need no other server.".to_owned(),
+        };
+        format!(
+            "Request {number} got no id from {}: {why}.{rest}",
+            names(self.failed.iter().copied())
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kernel::Deed;
+
+    /// The sentence after these actions. “break” is the fault.
+    fn said(scene: &str, presses: &[&str]) -> String {
+        let entry = lab_kit::testing::entry::<IdSchemes>();
+        let mut run = entry.run(scene).unwrap();
+        for press in presses {
+            match *press {
+                "break" => STEPS.fault_at(entry, run.machine()).unwrap().take(&mut run).unwrap(),
+                action => run.take(Deed::Say(action.into())).unwrap(),
+            }
+            STEPS.finish(entry, &mut run);
+        }
+        outcome(run.machine()).filter(|it| it.is_final).unwrap().text
+    }
+
+    #[test]
+    fn the_counter_always_waits_and_a_range_only_once() {
+        let start = "Request 2 got six ids. The central counter answered 2 after 300 ms.";
+        assert!(said("by-hand", &["request 1", "request 2"]).starts_with(start));
+        let end = "Writer 1 took 2 from its leased range at once.";
+        assert!(said("by-hand", &["request 1", "request 1"]).ends_with(end));
+    }
+
+    #[test]
+    fn only_a_range_that_was_leased_before_outlasts_the_crash() {
+        assert!(
+            said("by-hand", &["request 2", "break"]).contains("Writer 2 still had leased numbers")
+        );
+        assert!(
+            said("by-hand", &["break"]).contains("no id from the counter and the leased ranges")
+        );
+    }
+
+    #[test]
+    fn a_repair_does_not_hide_the_failure() {
+        assert!(said("by-hand&repair=4000", &["break"]).starts_with("Request 1 got no id"));
+    }
+
+    #[test]
+    fn a_counter_in_memory_gives_a_duplicate() {
+        let presses = ["request 1", "break", "restart centre", "request 1"];
+        assert!(said("by-hand&keeps=in-memory", &presses).contains("a duplicate from the counter"));
+    }
+}
