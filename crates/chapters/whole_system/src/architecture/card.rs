@@ -14,7 +14,7 @@ use kernel::sweep::Length;
 use kernel::{Knob, Span};
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shortest, Shows};
 use lab_kit::check::{Coverage, Mean, Mistake, Small};
-use lab_kit::guide::{Guide, Scenario};
+use lab_kit::guide::{Guide, Scenario, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
@@ -53,6 +53,8 @@ lab_kit::presets! { Design::KNOBS;
         "The database is sized for the misses. Without the cache, all reads time out, so none fills it again.";
     "retry-storm", "A retry storm", real!("retries=3&spike=3&spike-for=3&seed=1"),
         "A spike of 3 s fills the queues. The retries keep them full after the spike has ended.";
+    "by-hand", "One request, by hand", real!("traffic=manual&seed=1"),
+        "A load balancer, three servers, a cache and a database wait for you. Send a read, and follow its path.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -167,7 +169,7 @@ impl Lab for Architecture {
     const EDITED_KNOBS: usize = UNLISTED_KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Systems", &["small", "example", "test-system"]),
+        ("Systems", &["by-hand", "small", "example", "test-system"]),
         ("Two ways to build it", &["monolith", "microservices", "larger-machine", "more-machines"]),
         ("Failures", &["autoscaling", "cache-dies", "retry-storm"]),
     ];
@@ -182,6 +184,7 @@ impl Lab for Architecture {
     const SCENARIO: Scenario = SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("kill a machine", "How many requests fail then?");
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["read", "write"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const PRICES: &'static [(&'static str, &'static str)] = &[

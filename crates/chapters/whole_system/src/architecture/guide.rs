@@ -265,7 +265,7 @@ const SHIELDS: &[Shield] = &[
 ];
 
 pub(super) const PLAY: Play = Play {
-    preset: "small",
+    preset: "by-hand",
     knob: "users",
     tested_by: &[
         (BALANCER, &[Marked("load balancer * dies")]),
@@ -288,6 +288,6 @@ pub const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: BRIEFS,
     shields: SHIELDS,
-    paced: &[],
+    paced: &["by-hand"],
     ..lesson::GUIDE
 };

@@ -1,4 +1,4 @@
-//! The utilisation of a design that has lost one machine, by the utilisation law.
+//! The utilisation of a design, also after it has lost one machine, by the utilisation law.
 
 use super::knobs::{Design, ENTRIES_A_QUERY, FanOut};
 use super::parts::Part;
@@ -6,15 +6,20 @@ use super::parts::Part;
 /// The busiest part while one machine of a part is dead, with its utilisation under the usual load. At 1 and above,
 /// it is overloaded. There is none if the design has no such machine, or no path past it.
 pub fn without_one(design: &Design, dead: Part) -> Option<(Part, f64)> {
-    let left = |part: Part, count: u8| f64::from(count.saturating_sub((part == dead).into()));
+    busiest(design, Some(dead))
+}
+
+/// The same for a design that may also have all its machines.
+pub fn busiest(design: &Design, dead: Option<Part>) -> Option<(Part, f64)> {
+    let left = |part: Part, count: u8| f64::from(count.saturating_sub((Some(part) == dead).into()));
     let in_pool = if design.balancers > 0 { design.servers / design.pools() } else { 1 };
     let (servers, readers) = (left(Part::Server, in_pool), left(Part::Database, design.copies()));
     let workers = left(Part::Worker, design.workers);
-    if design.machines(dead) == 0 || servers * readers * workers == 0.0 {
+    if dead.is_some_and(|it| design.machines(it) == 0) || servers * readers * workers == 0.0 {
         return None;
     }
     let writes = design.rate() * design.write_share();
-    let reads = design.rate() * design.read_share(design.cdn && dead != Part::Cdn);
+    let reads = design.rate() * design.read_share(design.cdn && dead != Some(Part::Cdn));
     let limit = left(Part::Limiter, design.machines(Part::Limiter)) * f64::from(design.limit);
     let admitted = if limit > 0.0 { (limit / (reads + writes)).min(1.0) } else { 1.0 };
     let (reads, writes) = (reads * admitted, writes * admitted);

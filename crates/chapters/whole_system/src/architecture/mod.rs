@@ -25,6 +25,8 @@ mod real;
 #[cfg(test)]
 mod scenarios;
 mod state;
+mod steps;
+mod trip;
 #[cfg(feature = "view")]
 mod view;
 pub mod whiteboard;

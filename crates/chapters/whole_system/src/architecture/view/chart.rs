@@ -170,7 +170,7 @@ fn events(reading: &Reading<'_>, plot: &Plot<'_>, is_wide: bool) -> Tag {
     tag!(g).children(recent.iter().filter_map(mark))
 }
 
-/// The latest facts that have room, the newest at the bottom. A long one takes two lines.
+/// The facts since the latest request that have room, the newest at the bottom. A long one takes two lines.
 fn facts(reading: &Reading<'_>, layout: &Layout) -> Tag {
     let (rect, (most, pitch)) = (layout.chart, layout.canvas.pick((7, 17.0), (3, 13.0)));
     let mut lines = Vec::new();
@@ -186,6 +186,9 @@ fn facts(reading: &Reading<'_>, layout: &Layout) -> Tag {
             break;
         }
         lines.extend(words.into_iter().rev().map(|line| (line, colour)));
+        if matches!(told.fact, Fact::Sent { .. }) {
+            break;
+        }
     }
     tag!(g).children(lines.into_iter().rev().enumerate().map(|(nth, (line, colour))| {
         let at = rect.at(0.0, 0.0).moved(0.0, pitch * nth as f64 + layout.canvas.pick(-4.0, 2.0));

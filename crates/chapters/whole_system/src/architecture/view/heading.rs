@@ -5,6 +5,7 @@ use super::reading::{Reading, capital};
 use crate::architecture::caveats;
 use crate::architecture::formulas::mean_latency;
 use crate::architecture::gauges::Tally;
+use crate::architecture::headroom;
 use crate::architecture::parts::Part;
 use crate::architecture::state::Status;
 use crate::architecture::words::{Fact, Whole};
@@ -34,6 +35,7 @@ pub fn draw(reading: &Reading<'_>, layout: &Layout, is_whole: bool) -> Tag {
     };
     let figures = match &whole {
         Some(whole) => judged(reading, whole, layout),
+        None if reading.design.is_manual() => by_hand(reading, layout),
         None => latest(reading, layout),
     };
     let sizes = canvas.pick([Size::Large, Size::Normal], [Size::Normal, Size::Small]);
@@ -144,7 +146,7 @@ fn of_request(reading: &Reading<'_>) -> (String, Colour) {
             ("jobs are not done".into(), Colour::Lost)
         }
         Some(latest) => latest,
-        None => ("press the users to send a request".into(), Colour::Soft),
+        None => ("the system waits for your request".into(), Colour::Soft),
     }
 }
 
@@ -160,6 +162,21 @@ fn latest(reading: &Reading<'_>, layout: &Layout) -> [Shown; 4] {
         latency(tally, 99, written),
         answered_lately(tally),
         price(cost, layout),
+    ]
+}
+
+/// The figures of single requests, and the utilisation that the daily users would cause.
+fn by_hand(reading: &Reading<'_>, layout: &Layout) -> [Shown; 4] {
+    let (design, tally) = (reading.design, reading.tally);
+    let took = reading.trip.as_ref().and_then(|it| it.took());
+    let colour = if tally.failed > 0 { Colour::Lost } else { Colour::Ink };
+    let (part, load) = headroom::busiest(design, None).unwrap_or((Part::Server, 0.0));
+    let alarm = if load >= 1.0 { Colour::Lost } else { Colour::Ink };
+    [
+        (took.map_or("–".into(), |it| duration(it.as_secs_f64())), "latency".into(), Colour::Ink),
+        (format!("{} of {}", tally.answered, tally.asked), "answered".into(), colour),
+        (fixed(load * 100.0, 0) + " %", [part.name(), " load*"].concat(), alarm),
+        price(design.cost(reading.state.running().into()), layout),
     ]
 }
 
@@ -224,10 +241,11 @@ pub fn load(reading: &Reading<'_>, layout: &Layout, is_whole: bool) -> Tag {
     });
     let group = tag!(g, class: "arch-load");
     let caveat = caveats::line(design, reading.state);
+    let computed = format!("* computed for {users} users, if no machine is dead");
     if !layout.canvas.is_wide {
         let words = match means {
+            _ if design.is_manual() => computed,
             _ if let Some(caveat) = caveat => caveat.into(),
-            _ if design.is_manual() => "single requests, no other load".into(),
             Some((mean, formula)) => {
                 format!("{rate} requests/s · mean {mean} ms, formula {formula} ms")
             }
@@ -235,12 +253,16 @@ pub fn load(reading: &Reading<'_>, layout: &Layout, is_whole: bool) -> Tag {
             None => format!("{users} users × {each} requests a day = {rate}/s"),
         };
         let words = if is_whole { "below: the figures of the whole run".into() } else { words };
-        let colour = if caveat.is_some() && !is_whole { Colour::Wait } else { colour };
+        let colour = if caveat.is_some() && !is_whole && !design.is_manual() {
+            Colour::Wait
+        } else {
+            colour
+        };
         return group.child(label(Place::new(170.0, 25.0), words).size(Size::Small).colour(colour));
     }
     let line = |y, words: String| label(Place::new(12.0, y), words).start();
     let (first, second) = match design.is_manual() {
-        true => ("Single requests".into(), "no other load".into()),
+        true => ("Single requests, no other load".into(), computed),
         false if is_spike => {
             (format!("{users} daily users"), format!("{spike}{rate} requests a second"))
         }
@@ -249,6 +271,7 @@ pub fn load(reading: &Reading<'_>, layout: &Layout, is_whole: bool) -> Tag {
         }
     };
     let second = line(139.0, second).colour(colour);
+    let second = if design.is_manual() { second.note() } else { second };
     let means = means.map(|(mean, formula)| {
         line(158.0, format!("mean latency {mean} ms, by Jackson’s formula {formula} ms")).note()
     });

@@ -8,6 +8,7 @@ mod layout;
 mod links;
 mod machines;
 mod menu;
+mod path;
 mod places;
 mod reading;
 mod stage;
@@ -58,6 +59,7 @@ impl View for Architecture {
         let drawing = tag!(g)
             .maybe(change.is_none().then(|| heading::draw(&reading, &layout, topic == WHOLE_RUN)))
             .child(wires::draw(&reading, &layout))
+            .maybe(reading.trip.as_ref().map(|trip| path::draw(&reading, &layout, trip)))
             .child(places::draw(&reading, &layout, change.is_some()))
             .child(chart::draw(&reading, &layout));
         let Some(change) = change else { return stage::draw(frame, scene, drawing) };

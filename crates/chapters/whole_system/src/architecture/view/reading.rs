@@ -4,6 +4,7 @@ use crate::architecture::gauges::Tally;
 use crate::architecture::knobs::Architecture;
 use crate::architecture::parts::{Id, PARTS, Part};
 use crate::architecture::state::{State, Status};
+use crate::architecture::trip::Trip;
 use kernel::Frame;
 use kernel::decimal::fixed;
 
@@ -17,6 +18,8 @@ pub struct Reading<'a> {
     unit: f64,
     loads: [f64; PARTS],
     pub bottleneck: Option<Part>,
+    /// The latest request, with manual traffic.
+    pub trip: Option<Trip>,
 }
 
 impl<'a> Reading<'a> {
@@ -40,6 +43,7 @@ impl<'a> Reading<'a> {
             unit,
             loads,
             bottleneck: gauges.overloaded.or(busiest),
+            trip: Trip::latest(frame),
         }
     }
 

@@ -70,12 +70,17 @@ fn arriving(reading: &Reading<'_>, part: Part) -> f64 {
     }
 }
 
-/// The wires from the users to the servers. They pass by the parts that are absent.
-fn front(reading: &Reading<'_>, layout: &Layout) -> Tag {
-    let reach = |part| match part {
+/// How far a wire stays from the middle of a part on the users' line.
+pub fn reach(reading: &Reading<'_>, layout: &Layout, part: Part) -> f64 {
+    match part {
         Part::Balancer if reading.design.balancers > 1 => layout.side * 0.9,
         _ => layout.side / 2.0 + 2.0,
-    };
+    }
+}
+
+/// The wires from the users to the servers. They pass by the parts that are absent.
+fn front(reading: &Reading<'_>, layout: &Layout) -> Tag {
+    let reach = |part| reach(reading, layout, part);
     let mut from = layout.on_line(Spot::Users).moved(layout.side / 2.0, 0.0);
     let (mut rate, mut said) = (reading.rate(reading.tally.tries), String::new());
     let mut wires = tag!(g);
@@ -84,7 +89,7 @@ fn front(reading: &Reading<'_>, layout: &Layout) -> Tag {
         let to = at.moved(-reach(part), 0.0);
         let words = reading.flow(rate);
         let place = Place::new((from.x + 26.0).min((from.x + to.x) / 2.0), from.y + 13.0);
-        let is_news = words != said && (rate > 0.0 || !reading.design.is_manual());
+        let is_news = words != said && !reading.design.is_manual();
         let note = is_news.then(|| label(place, words.clone()).size(Size::Small));
         wires = wires.child(wire(reading, &Way::straight(from, to), rate, 0.0).maybe(note));
         (from, said) = (at.moved(reach(part), 0.0), words);
@@ -126,7 +131,7 @@ fn into(reading: &Reading<'_>, layout: &Layout, part: Part, way: Way, rate: f64)
     let is_long = count >= 20 || count > 0 && reading.design.is_manual();
     let waits = is_long
         .then(|| beside(-1.0, [&short(count as f64), " wait"].concat()).bold().colour(colour));
-    let has_rate = rate > 0.0 || !reading.design.is_manual();
+    let has_rate = !reading.design.is_manual();
     let has_mix = part == Part::Database && layout.canvas.is_wide && !reading.design.is_manual();
     let mix = (has_mix && rate > 0.0).then(|| beside(1.9, mix(reading, rate)).colour(Colour::Soft));
     wire(reading, &way, rate, marks * SLOT)
@@ -165,14 +170,13 @@ fn request(reading: &Reading<'_>, layout: &Layout, parts: &[Part], way: &Way) ->
 
 /// An arrow with its dots. They end before the row of those that wait.
 fn wire(reading: &Reading<'_>, way: &Way, rate: f64, row: f64) -> Tag {
-    let is_used = reading.design.is_manual() && rate > 0.0;
     let mut dots = String::new();
     for (at, _) in moving(reading, way, rate, PITCH, row + 9.0) {
         command(&mut dots, 'M', &[at.x, at.y]);
         dots.push_str("h0");
     }
-    tag!(g, class: if is_used { "arch-wire used" } else { "arch-wire" })
-        .child(arrow(way.clone()).colour(if is_used { Colour::Ink } else { Colour::Soft }))
+    tag!(g, class: "arch-wire")
+        .child(arrow(way.clone()).colour(Colour::Soft))
         .child(tag!(path, class: "arch-dots c-ink", d: dots))
 }
 
@@ -231,7 +235,10 @@ fn back(reading: &Reading<'_>, layout: &Layout) -> Tag {
         .child(tag!(path, class: "arch-dots c-ok", d: dots))
         .child(tag!(path, class: "arch-marks c-lost", d: crosses))
         .child(tag!(path, class: "arch-marks c-wait", d: rings))
-        .child(outcomes(reading, layout, [answered, failed, refused]))
+        .maybe(
+            (!reading.design.is_manual())
+                .then(|| outcomes(reading, layout, [answered, failed, refused])),
+        )
 }
 
 /// The words at the way back. A phone has room for the worst outcome only.

@@ -1,0 +1,83 @@
+//! The path of the latest single request, as strong arrows over the wires.
+
+use super::layout::{FRONT, Layout, Spot};
+use super::reading::Reading;
+use super::wires;
+use crate::architecture::parts::Part;
+use crate::architecture::trip::{End, Trip};
+use lab_kit::measure::numbers::duration;
+use widgets::circle::Place;
+use widgets::diagram::{Colour, Size, arrow, cross, label};
+use widgets::tag;
+use widgets::tag::Tag;
+use widgets::way::Way;
+
+const YOURS: Colour = Colour::Lock;
+
+pub fn draw(reading: &Reading<'_>, layout: &Layout, trip: &Trip) -> Tag {
+    let stop = match trip.end {
+        Some(End::Failed(id)) => id.map(|id| id.part),
+        Some(End::Refused) => Some(Part::Limiter),
+        _ => None,
+    };
+    let leg = |way: Way, part: Part| match stop == Some(part) {
+        true => tag!(g)
+            .child(arrow(way.clone()).thick().colour(Colour::Lost))
+            .child(cross(way.at(0.5).0, 14.0)),
+        false => tag!(g).child(arrow(way).thick().colour(YOURS)),
+    };
+    let mut legs = Vec::new();
+    let mut from = Some(layout.on_line(Spot::Users).moved(layout.side / 2.0, 0.0));
+    for part in FRONT.into_iter().filter(|part| reading.has(*part)) {
+        let (at, reach) = (layout.on_line(Spot::Part(part)), wires::reach(reading, layout, part));
+        legs.extend(from.map(|from| leg(Way::straight(from, at.moved(-reach, 0.0)), part)));
+        from = from.filter(|_| stop != Some(part)).map(|_| at.moved(reach, 0.0));
+    }
+    legs.extend(from.map(|from| leg(layout.to_servers(from), Part::Server)));
+    for part in [Part::Cache, Part::Database, Part::Queue] {
+        let is_busy = reading.state.machines(part).iter().any(|it| !it.station.serving.is_empty());
+        let is_done = trip.at(part).is_some() || part == Part::Queue && trip.is_queued;
+        if is_done || stop == Some(part) || is_busy && trip.end.is_none() {
+            let way = layout.wire_to(part);
+            let words = result(trip, part).filter(|_| is_done).map(|words| {
+                label(way.at(0.5).0.moved(0.0, 14.0), words).size(layout.text).bold().colour(YOURS)
+            });
+            legs.push(leg(way, part).maybe(words));
+        }
+    }
+    tag!(g, class: "arch-path")
+        .children(legs)
+        .maybe(trip.end.map(|end| response(layout, trip, end, stop)))
+}
+
+/// What a part has done for it.
+fn result(trip: &Trip, part: Part) -> Option<&'static str> {
+    match (part, trip.kind.is_write) {
+        (Part::Cache, false) => {
+            let is_hit =
+                matches!(trip.end, Some(End::Answered(_))) && trip.at(Part::Database).is_none();
+            (trip.end != Some(End::TimedOut)).then_some(if is_hit { "hit" } else { "miss" })
+        }
+        (Part::Database, false) => Some("found"),
+        (Part::Database, true) => trip.is_stored.then_some("stored"),
+        _ => None,
+    }
+}
+
+/// The way back to the user, with the result.
+fn response(layout: &Layout, trip: &Trip, end: End, stop: Option<Part>) -> Tag {
+    let (result, colour) = match end {
+        End::Answered(took) => (duration(took.as_secs_f64()), Colour::Ok),
+        End::Refused => ("refused".into(), Colour::Wait),
+        End::TimedOut => ("timeout".into(), Colour::Lost),
+        End::Failed(_) => ("error".into(), Colour::Lost),
+    };
+    let way = layout.back_from(stop.filter(|part| FRONT.contains(part)).unwrap_or(Part::Server));
+    let at = layout
+        .canvas
+        .pick(Place::new(200.0, layout.back + 18.0), Place::new(140.0, layout.back + 10.0));
+    let words = label(at, format!("your {}: {result}", trip.kind)).bold().colour(colour);
+    tag!(g)
+        .maybe((end != End::TimedOut).then(|| arrow(way).thick().colour(colour)))
+        .child(words.size(layout.canvas.pick(Size::Large, Size::Normal)))
+}
