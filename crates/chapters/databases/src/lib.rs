@@ -6,6 +6,8 @@ mod isolation;
 mod live_migration;
 mod lock_table;
 mod locks;
+#[cfg(test)]
+mod testing;
 mod versions;
 mod write_ahead_log;
 

@@ -17,6 +17,7 @@ use lab_kit::check::{Coverage, Mean, Mistake, Small, Trial};
 use lab_kit::guide::{Guide, Scenario, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::measure::numbers::counted;
+use lab_kit::steps::Second;
 use lab_kit::{Card, Data, Lab, Lesson, Preset};
 
 lab_kit::presets! { Settings::KNOBS;
@@ -62,10 +63,12 @@ lab_kit::presets! { Settings::KNOBS;
     "long-recovery", "Long recovery", "checkpoint-every=20&cut-every=2000&seed=1",
         "The power fails at random. On Many runs, press “Measure my run from Play”. \
          Choose the redo time: it follows the checkpoint interval.";
+    "by-hand", "Your own transfers", "checkpoint-every=1000&by-hand=on&seed=1",
+        "Ann and Bob have 100 each. Transfer an amount from Ann to Bob, and watch what reaches the disk.";
 }
 
 const PRESET_GROUPS: &[(&str, &[&str])] = &[
-    ("Start here", &["with-log", "no-log"]),
+    ("Start here", &["by-hand", "with-log", "no-log"]),
     ("ACID", &["atomicity", "consistency", "isolation", "durability"]),
     ("Fsync", &["group-commit", "fsync-later", "lying-disk", "fsync-error"]),
     ("Recovery", &["page-before-log", "torn-page", "recovery-cut-off", "wrong-end", "wal-reset"]),
@@ -213,6 +216,7 @@ impl Lab for WriteAheadLog {
     };
     const PICTURE: &'static str = "Pages and log records go from memory down to the disk.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] = &[
         ("fsync", &["at each commit", "for a group of commits", "later"]),
         ("disk", &["keeps the order", "reorders writes", "lies about fsync"]),
@@ -244,7 +248,7 @@ impl Lab for WriteAheadLog {
     const FIRST_TRY: (&'static str, &'static str) =
         ("pull the plug", "Does each confirmed transfer survive?");
     const FIRST_TRY_AFTER: Option<&'static str> = Some("is confirmed");
-    const USAGE: Usage = Usage::of(&["read", "checkpoint"]);
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&[]));
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const SMALL: Option<Small> = Some(SMALL);
     const COVERAGE: Coverage = COVERAGE;
@@ -255,7 +259,9 @@ impl Lab for WriteAheadLog {
     const FORMULAS: &'static [Formula] = measures::FORMULAS;
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {
-        Ok(WriteAheadLog { settings: Settings::try_read(knobs)? })
+        Ok(WriteAheadLog {
+            settings: Settings::try_read(&Second::completed(knobs, Settings::KNOBS))?,
+        })
     }
 
     fn sabotage(&self, _: &State) -> Option<Action> {

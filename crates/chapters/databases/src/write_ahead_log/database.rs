@@ -88,7 +88,7 @@ impl<M: Host> Database<'_, '_, M> {
 
     /// Begins the next transfer.
     pub fn debit(&mut self) {
-        let State { memory, observer, disk, history, .. } = &mut *self.state;
+        let State { memory, observer, .. } = &mut *self.state;
         let mut transfer = Transfer::nth(observer.begun + 1);
         let is_overdraft = std::mem::take(&mut memory.has_overdraft);
         if is_overdraft {
@@ -96,13 +96,19 @@ impl<M: Host> Database<'_, '_, M> {
         } else {
             observer.sent += 1;
         }
+        self.begin(transfer, !is_overdraft);
+    }
+
+    /// Takes a transfer's amount from its account, unless the constraint refuses that, and plans the rest.
+    pub fn begin(&mut self, transfer: Transfer, is_usual: bool) {
+        let State { memory, observer, disk, history, .. } = &mut *self.state;
         history.0.transfer = Some(transfer);
         let is_covered = memory.pages[usize::from(transfer.from)].balance >= transfer.amount;
         if !is_covered && self.settings.mistake != Mistake::NoConstraint {
             return self.cx.tell(Fact::Refused(transfer));
         }
         observer.begun += 1;
-        observer.has_overdraft |= is_overdraft;
+        observer.has_other_amounts |= !is_usual;
         memory.unconfirmed += 1;
         memory.since_checkpoint += u16::from(self.settings.log);
         history.0.before = None;

@@ -215,7 +215,7 @@ const WITHOUT_LOG: Stop = Stop::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "with-log",
+    preset: "by-hand",
     knob: "fsync",
     tested_by: &[
         (ATOMIC, &[Counted("cuts", 1)]),
@@ -249,6 +249,7 @@ pub const GUIDE: Guide = Guide {
         },
     ],
     paced: &[
+        "by-hand",
         "with-log",
         "no-log",
         "atomicity",

@@ -70,6 +70,8 @@ kernel::knobs! {
         minor cut_every: Span = 0, Linear(0, 10_000), "Power cut every", "ms";
         /// How many transfers the clients send.
         minor transfers: u32 = 1_000_000, Log(1, 1_000_000), "Transfers";
+        /// No client sends a transfer but you, and you choose its amount.
+        minor by_hand: bool = 0, Switch, "Transfers by hand";
     }
 }
 

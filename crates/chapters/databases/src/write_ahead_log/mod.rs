@@ -4,6 +4,7 @@
 //! a cache. After a power cut the `recovery` reads what is left, and the `observer` judges the result.
 
 mod action;
+mod by_hand;
 mod card;
 mod database;
 mod disk;
@@ -21,6 +22,7 @@ mod page;
 mod questions;
 mod recovery;
 mod state;
+mod steps;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]

@@ -11,8 +11,8 @@ pub struct Observer {
     pub begun: i32,
     /// The number of the latest transfer that the database has confirmed.
     pub confirmed: i32,
-    /// Whether the database has begun an overdraft, whose amount is not the usual one.
-    pub has_overdraft: bool,
+    /// Whether the database has begun a transfer whose amount is not the usual one, such as an overdraft.
+    pub has_other_amounts: bool,
     /// Whether they have seen wrong balances or statements. They send nothing more then.
     pub has_stopped: bool,
 }
@@ -34,7 +34,7 @@ impl Observer {
     pub fn audit(&mut self, pages: &[Page; 2]) -> Audit {
         let (balances, [ann, bob]) = (pages.map(|it| it.balance), pages.map(|it| it.entries));
         let has_gap = pages.iter().any(|it| it.entries < it.newest);
-        let adds_up = match self.has_overdraft || has_gap {
+        let adds_up = match self.has_other_amounts || has_gap {
             true => balances[0] + balances[1] == TOTAL,
             false => balances == balances_after(ann),
         };

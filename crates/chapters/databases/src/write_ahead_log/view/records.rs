@@ -66,7 +66,11 @@ impl Picture<'_> {
     fn columns(&self) -> Columns {
         let log = &self.state.disk.log;
         let length = log.length().max(log.mark).max(self.before().map_or(0, |it| it.log.length()));
-        let counts: &[u32] = self.layout.canvas.pick(&[6, 9, 12, 30], &[6, 12, 18]);
+        let counts: &[u32] = match self.settings.by_hand {
+            // The user's amounts must stay readable.
+            true => &[6],
+            false => self.layout.canvas.pick(&[6, 9, 12, 30], &[6, 12, 18]),
+        };
         let count =
             *counts.iter().find(|count| length <= **count).unwrap_or(&counts[counts.len() - 1]);
         let last = match self.state.memory.jobs.last() {
@@ -157,11 +161,11 @@ impl Picture<'_> {
         let size = canvas.pick(Size::Normal, Size::Small);
         let words = size
             .fitting(
-                &[if is_wrong {
-                    "checkpoint: recovery skips too much"
+                if is_wrong {
+                    &["checkpoint: recovery skips too much"]
                 } else {
-                    "checkpoint: recovery starts here"
-                }],
+                    &["checkpoint: next recovery starts here"]
+                },
                 foot.x - canvas.pick(150.0, 10.0),
             )
             .unwrap_or("checkpoint");
