@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
+import { keepFolds } from "./support/chromium.mjs";
 import { link, openLab, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -58,6 +59,16 @@ test("own transactions get their weakest level, and their address opens them aga
   await picture(page).getByText("No serial order gives these results").waitFor();
   await picture(page).getByText("x = 43", { exact: true }).waitFor();
   await page.waitForFunction(() => document.querySelector(".stage .fit svg").getBoundingClientRect().top >= 0);
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("“Edit” opens the fold that has the editor", async () => {
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
+  await keepFolds(page);
+  await openLab(page, site, "program=own", "isolation");
+  await picture(page).getByRole("button", { name: "Edit ↓" }).click();
+  await page.getByRole("combobox", { name: "Ann’s statement 1" }).waitFor();
   assert.deepEqual(complaints, []);
   await close();
 });

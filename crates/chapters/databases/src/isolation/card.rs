@@ -50,6 +50,8 @@ lab_kit::presets! { KNOBS;
         "program=own&level=read-committed&order=worst&a1=read-x&a2=if-at-least&a2n=40&a3=add-x&a3n=-40\
          &b1=read-x&b2=if-at-least&b2n=30&b3=add-x&b3n=-30",
         "Write transactions below the player, and see which level keeps them right.";
+    "by-hand", "Two payments, by hand", "program=lost-update&level=read-committed&by-hand=on",
+        "The account x has 100. Ann pays in 30, and Bob 20. Run their statements in any order.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -226,10 +228,10 @@ impl Lab for Isolation {
         ("c4", STATEMENTS),
         ("c5", STATEMENTS),
     ];
-    const EDITED_KNOBS: usize = own::KNOBS.len();
+    const EDITED_KNOBS: usize = own::KNOBS.len() + 1;
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Start here", &["cooks", "random", "own"]),
+        ("Start here", &["by-hand", "cooks", "random", "own"]),
         (
             "Anomalies",
             &[
@@ -254,7 +256,7 @@ impl Lab for Isolation {
     const SCENARIO: Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("play the worst order", "Does this level prevent the anomaly?");
-    const USAGE: Usage = Usage::of(&["run-a", "run-b"]);
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["run-a", "run-b"]));
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const COVERAGE: Coverage = COVERAGE;
     const TRIALS: &'static [Trial] = TRIALS;

@@ -317,7 +317,6 @@ impl Example {
     }
 
     /// What the application has lost, where these rows show it.
-    #[cfg(feature = "view")]
     pub fn damage(self, rows: &super::program::Values) -> Option<&'static str> {
         match (self, rows[X], rows[Y]) {
             (Example::WriteSkew, Some(0), Some(0)) => Some("No cook is on duty"),

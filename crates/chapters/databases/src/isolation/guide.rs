@@ -215,7 +215,7 @@ const WRITE_SKEW: Stop = Stop::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "serializable",
+    preset: "by-hand",
     knob: "level",
     tested_by: &[
         (SERIAL, &[Seen(WAITS), Seen(DEADLOCK), Seen(REFUSED), Seen(OLD_VERSION)]),

@@ -1,4 +1,4 @@
-//! The knobs: the settings, then the statements of the reader's own program.
+//! The knobs: the settings, the statements of the reader's own program, and the switch for a round by hand.
 
 use super::examples::Example;
 use super::own;
@@ -40,10 +40,22 @@ kernel::knobs! {
 /// The number of settings.
 pub const SETTINGS: usize = Settings::KNOBS.len();
 
+/// The index of the last knob. It is no value of [`Order`], because a search ignores that.
+pub const BY_HAND: usize = SETTINGS + own::KNOBS.len();
+
 /// All knobs.
 pub const KNOBS: &[Knob] = &{
-    let mut all = [Settings::KNOBS[0]; SETTINGS + own::KNOBS.len()];
-    let (settings, statements) = all.split_at_mut(SETTINGS);
+    let by_hand = Knob {
+        key: "by-hand",
+        label: "Statements by hand",
+        unit: "",
+        help: "A statement runs only when you ask for it.",
+        range: Switch,
+        default: 0,
+        major: false,
+    };
+    let mut all = [by_hand; BY_HAND + 1];
+    let (settings, statements) = all.split_at_mut(BY_HAND).0.split_at_mut(SETTINGS);
     settings.copy_from_slice(Settings::KNOBS);
     statements.copy_from_slice(own::KNOBS);
     all

@@ -30,6 +30,7 @@ mod serial;
 mod sql;
 mod ssi;
 mod step;
+mod steps;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]

@@ -1,6 +1,6 @@
 //! The model: round after round. Whose statement runs next is the only choice.
 
-use super::knobs::{Order, SETTINGS, Settings};
+use super::knobs::{BY_HAND, Order, SETTINGS, Settings};
 use super::program::{NAMES, Program};
 use super::round::Round;
 use super::rules::Rules;
@@ -59,6 +59,8 @@ pub enum Action {
     Run(u8),
     /// Starts the round again, in an order that goes wrong if any does.
     Worst,
+    /// Plays the rest of the round in an order that goes wrong. If it is too late for that, a new round does.
+    Interleave,
 }
 
 #[derive(Clone, Debug)]
@@ -88,6 +90,29 @@ impl Isolation {
         Ok(Isolation { settings, knobs: knobs.into(), program: program.into(), rules, order })
     }
 
+    pub(super) fn is_by_hand(&self) -> bool {
+        self.knobs.get(BY_HAND) == Some(&1)
+    }
+
+    /// An order for the rest of a round that goes wrong, or else the program's own. `None` where only a new round can
+    /// show that. The page asks with each frame, so this tries few orders.
+    pub(super) fn bad_continuation(&self, round: &Round) -> Option<Vec<usize>> {
+        let (program, own) = (&*self.program, &self.program.order);
+        let goes_wrong = |round: &Round, order: &[usize]| {
+            orders::play_on(round.clone(), program, self.rules, order).is_wrong(program)
+        };
+        round.runnable().next()?;
+        let count = round.clients.len();
+        let in_turn =
+            |first| Vec::from_iter((first..).take(count * own.len()).map(|it| it % count));
+        let mut tries = [own.clone()].into_iter().chain((0..count).map(in_turn));
+        let has_ended = round.clients.iter().any(|it| it.fate.is_some());
+        let is_too_late = || has_ended || goes_wrong(&Round::new(program), own);
+        tries
+            .find(|order| goes_wrong(round, order))
+            .or_else(|| (!is_too_late()).then(|| own.clone()))
+    }
+
     fn run(&self, state: &mut State, who: usize, cx: &mut Cx<'_, Self>) {
         let step = state.round.step(&self.program, self.rules, who);
         cx.record(|_| state.steps.0.push(step.clone()));
@@ -113,6 +138,11 @@ impl Isolation {
     /// Books every statement that can run, so that a user or a search may choose any. The order only sets their times.
     fn book(&self, state: &State, cx: &mut Cx<'_, Self>) {
         cx.cancel_where(|_| true);
+        if self.is_by_hand() && (state.order.is_none() || state.round.is_over()) {
+            // A statement that has got its lock needs no second press.
+            let woken = state.round.runnable().find(|who| state.round.database.is_woken(*who));
+            return woken.into_iter().for_each(|who| cx.after(PAUSE, Event::Run(who as u8)));
+        }
         if state.round.is_over() {
             return cx.after(REST, Event::NextRound);
         }
@@ -147,7 +177,8 @@ impl Model for Isolation {
     fn start(&self) -> (State, Vec<(Span, Event)>) {
         let round = Round::new(&self.program);
         let state = State { round, order: None, steps: Aside::default(), totals: Aside::default() };
-        (state, vec![(Span::millis(300), Event::NextRound)])
+        let first = (!self.is_by_hand()).then_some((Span::millis(300), Event::NextRound));
+        (state, first.into_iter().collect())
     }
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Self>) {
@@ -169,6 +200,13 @@ impl Model for Isolation {
                 let order = orders::worst(&self.program, self.rules);
                 self.begin(state, Some(order.into_iter().map(|who| who as u8).collect()), cx);
             }
+            Action::Interleave => match self.bad_continuation(&state.round) {
+                Some(order) => {
+                    state.order = Some(order.into_iter().map(|who| who as u8).collect());
+                    self.book(state, cx);
+                }
+                None => self.on_action(state, Action::Worst, cx),
+            },
         }
     }
 
@@ -177,13 +215,16 @@ impl Model for Isolation {
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
-        let can_run = |who: &usize| state.round.is_over() || state.round.can_run(*who);
+        // By hand a result stays, also when another level ends the same presses earlier.
+        let starts_again = state.round.is_over() && !self.is_by_hand();
+        let can_run = |who: &usize| starts_again || state.round.can_run(*who);
         let transactions = 0..state.round.clients.len();
         out.extend(transactions.filter(can_run).map(|who| Action::Run(who as u8)));
     }
 
     fn by_hand(&self, _: &State, out: &mut Vec<Action>) {
         out.push(Action::Worst);
+        out.extend(self.is_by_hand().then_some(Action::Interleave));
     }
 
     fn name_event(&self, event: &Event) -> String {
@@ -197,6 +238,7 @@ impl Model for Isolation {
         match action {
             Action::Run(who) => format!("Run {}’s next statement", NAMES[usize::from(*who)]),
             Action::Worst => "Play the worst order".to_owned(),
+            Action::Interleave => "Interleave the statements badly".to_owned(),
         }
     }
 
@@ -204,6 +246,7 @@ impl Model for Isolation {
         match action {
             Action::Run(who) => ["run-", ["a", "b", "c"][usize::from(*who)]].concat(),
             Action::Worst => "worst".to_owned(),
+            Action::Interleave => "interleave".to_owned(),
         }
     }
 

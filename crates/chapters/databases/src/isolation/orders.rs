@@ -124,7 +124,11 @@ pub fn worst(program: &Program, rules: Rules) -> Vec<usize> {
 
 /// The end of a round in an order.
 pub fn play(program: &Program, rules: Rules, order: &[usize]) -> Round {
-    let mut round = Round::new(program);
+    play_on(Round::new(program), program, rules, order)
+}
+
+/// The same for a round that may have begun.
+pub fn play_on(mut round: Round, program: &Program, rules: Rules, order: &[usize]) -> Round {
     while let Some(who) = round.next_in(order) {
         round.step(program, rules, who);
     }

@@ -65,8 +65,11 @@ pub fn Editor(Props { values, act }: &Props) -> Html {
 pub fn shortcut(at: Rect) -> Tag {
     let scroll = |pressed: Option<Element>| {
         let page = pressed.and_then(|it| it.owner_document());
-        if let Some(tools) = page.and_then(|it| it.query_selector(".isolation-tools").ok()?) {
-            tools.scroll_into_view();
+        let find = |selector| page.as_ref()?.query_selector(selector).ok()?;
+        // The editor is in a fold, and its code may still be loading.
+        if let Some(fold) = find("[data-fold=details]") {
+            _ = fold.set_attribute("open", "");
+            find(".isolation-tools").unwrap_or(fold).scroll_into_view();
         }
     };
     let button = tag!(g, class: "column", role: "button", tabindex: "0");

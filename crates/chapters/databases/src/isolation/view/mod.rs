@@ -19,7 +19,7 @@ use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab, chunk};
 use layout::Layout;
 use table::Table;
-use widgets::diagram::{Canvas, Colour, arrow};
+use widgets::diagram::{Canvas, Colour, arrow, spotlight};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
@@ -40,8 +40,11 @@ impl View for Isolation {
         let (table, entries) =
             (Table::new(model, state, &layout), columns::entries(model, state, &layout));
         let column = |who| columns::column(frame, &layout, &entries, who, &scene.hand.act);
+        let latest = entries[..state.steps.0.len()].last();
+        let latest = latest.filter(|_| model.is_by_hand() && !state.round.is_over());
         let parts = tag!(g, class: "isolation")
             .children((0..state.round.clients.len()).map(column))
+            .maybe(latest.map(|it| spotlight(it.rect.inset(2.0, 2.0), it.colour)))
             .child(table.draw())
             .maybe(layout.canvas.is_wide.then(|| arrows(&entries, &table)))
             .maybe(

@@ -53,6 +53,7 @@ fn wrong_round(lab: &Isolation, level: Level) -> Option<String> {
     let value = |(knob, value): (&Knob, &i64)| match knob.key {
         "level" => level as i64,
         "order" => Order::Worst as i64,
+        "by-hand" => 0,
         _ => *value,
     };
     let knobs = KNOBS.iter().zip(lab.knobs.iter()).map(value).collect();
