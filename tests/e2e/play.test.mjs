@@ -102,7 +102,7 @@ test("the paste box is one press from the ring, and leads back to it", async () 
 
 test("actions that come later have their buttons from the start, and a lab without any has no heading", async () => {
   const { page, close } = await newTab(STILL);
-  await openLab(page, site, "tab=play", "locks");
+  await openLab(page, site, "workload=report&transactions=3&tab=play", "locks");
   assert.ok(await page.locator(".actions > .row button").first().isDisabled());
   await close();
   const other = await newTab(STILL);

@@ -11,8 +11,9 @@ use kernel::{Knob, Span};
 use lab_kit::check::grid::Axis;
 use lab_kit::check::tally::{Published, Tally};
 use lab_kit::check::{Coverage, Mean, Mistake, Small, Trial};
-use lab_kit::guide::{Guide, Scenario};
+use lab_kit::guide::{Guide, Scenario, Usage};
 use lab_kit::measure::Formula;
+use lab_kit::steps::Second;
 use lab_kit::{Card, Data, Lab, Lesson, Preset};
 
 lab_kit::presets! { Settings::KNOBS;
@@ -45,6 +46,8 @@ lab_kit::presets! { Settings::KNOBS;
          formulas.";
     "allocator", "The allocator of TLA+", "workload=allocator&transactions=3&seed=1",
         "Three clients may release a lock at any time. On Check, “Check my run from Play” counts the 400 published states.";
+    "by-hand", "Two transactions, by hand", "workload=same-order&transactions=2&by-hand=on&seed=1",
+        "Ann and Bob each want to write the row x, and then the row y. Take their steps in any order.";
 }
 
 const SMALL: Small = Small {
@@ -183,6 +186,7 @@ impl Lab for Locks {
     const PICTURE: &'static str =
         "Transactions hold locks over time, and their waits close a cycle.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] = &[
         (
             "workload",
@@ -219,7 +223,7 @@ impl Lab for Locks {
     const ZEROS: &[(&str, &str)] = &[("cpus", "unlimited CPUs")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Locks", &["any-two", "readers", "shrinking", "not-two-phase"]),
+        ("Locks", &["by-hand", "any-two", "readers", "shrinking", "not-two-phase"]),
         (
             "Waiting and starting over",
             &["deadlock", "upgrade", "livelock", "three-managers", "optimistic"],
@@ -235,6 +239,7 @@ impl Lab for Locks {
     const SCENARIO: Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("lock rows in opposite orders", "Do all transactions still commit?");
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["step-a", "step-b"]));
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const SMALL: Option<Small> = Some(SMALL);
     const COVERAGE: Coverage = COVERAGE;
@@ -251,7 +256,8 @@ impl Lab for Locks {
     ];
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {
-        Ok(Locks { settings: Settings::try_read(knobs)?, seed: 0 })
+        let settings = Settings::try_read(&Second::completed(knobs, Settings::KNOBS))?;
+        Ok(Locks { settings, seed: 0 })
     }
 
     fn sabotage(&self, state: &State) -> Option<Action> {

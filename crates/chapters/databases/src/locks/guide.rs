@@ -238,7 +238,7 @@ const STUCK: Stop = Stop::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "readers",
+    preset: "by-hand",
     knob: "control",
     tested_by: &[
         (ALONE, &[Seen(WAITS)]),

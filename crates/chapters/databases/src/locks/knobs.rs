@@ -108,6 +108,8 @@ kernel::knobs! {
         /// A rule that the database leaves out. Only optimistic control writes after a gap, and only locks have the
         /// other mistakes.
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        /// A transaction of a small workload takes a step only when you ask for it.
+        minor by_hand: bool = 0, Switch, "Steps by hand";
     }
 }
 

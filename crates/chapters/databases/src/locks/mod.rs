@@ -4,6 +4,7 @@
 //! `machines`. The `observer` judges what it sees of that. The `allocator` is a published model on the same lock table.
 
 mod allocator;
+mod by_hand;
 mod card;
 #[cfg(any(test, feature = "view"))]
 mod curves;
@@ -21,6 +22,7 @@ mod model;
 mod observer;
 mod questions;
 mod state;
+mod steps;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]

@@ -35,6 +35,18 @@ pub enum Action {
     Cross,
 }
 
+impl Action {
+    /// Its text in a link.
+    pub fn text(&self) -> String {
+        let letter = |who: &Owner| ["a", "b", "c"][usize::from(*who)];
+        match self {
+            Action::Abort(who) => ["abort-", letter(who)].concat(),
+            Action::Step(who) => ["step-", letter(who)].concat(),
+            Action::Cross => "cross".to_owned(),
+        }
+    }
+}
+
 impl Host for Locks {}
 
 impl Locks {
@@ -184,12 +196,7 @@ impl Model for Locks {
     }
 
     fn write_action(&self, action: &Action) -> String {
-        let letter = |who: &Owner| ["a", "b", "c"][usize::from(*who)];
-        match action {
-            Action::Abort(who) => ["abort-", letter(who)].concat(),
-            Action::Step(who) => ["step-", letter(who)].concat(),
-            Action::Cross => "cross".to_owned(),
-        }
+        action.text()
     }
 
     fn say(&self, fact: &Fact) -> Said {

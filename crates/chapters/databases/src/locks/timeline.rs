@@ -37,6 +37,13 @@ impl Timeline {
         }
     }
 
+    /// Lets some time pass in the lanes since the latest step, while the run's own clock stands.
+    pub fn skip(&mut self, span: Span) {
+        if self.last_step.take().is_some() {
+            self.lead = self.lead + span;
+        }
+    }
+
     pub fn note(&mut self, seat: u16, now: Time, fact: &Fact, is_load: bool) {
         match fact.what {
             What::Breach(_) => _ = self.breach.get_or_insert_with(|| fact.clone()),

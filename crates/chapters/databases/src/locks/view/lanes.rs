@@ -4,9 +4,9 @@ use super::bars::{Bar, Kind, bars};
 use super::paint::colour;
 use crate::lock_table::{Mode, Owner};
 use crate::locks::fact::What;
-use crate::locks::knobs::Settings;
+use crate::locks::knobs::{Settings, Workload};
 use crate::locks::model::{Action, Locks};
-use crate::locks::workload::Row;
+use crate::locks::workload::{Row, STEP};
 use kernel::{Frame, Model, Time};
 use lab_kit::view::Scene;
 use lab_kit::view::pick::{Hear, press};
@@ -37,8 +37,10 @@ pub fn draw(
 ) -> Tag {
     let (state, timeline) = (frame.state, &frame.state.timeline.0);
     let last = timeline.lanes.iter().filter_map(|it| it.back()).map(|it| it.0).max();
-    let now =
-        last.filter(|_| state.is_round_over()).unwrap_or(frame.now + timeline.lead).as_secs_f64();
+    // While the user chooses, the latest bars have the length that they will have at the next press.
+    let is_held = frame.model.settings.by_hand && frame.agenda.is_empty();
+    let lead = if is_held { timeline.lead + STEP } else { timeline.lead };
+    let now = last.filter(|_| state.is_round_over()).unwrap_or(frame.now + lead).as_secs_f64();
     let start = timeline.began.as_secs_f64().max(now - SECONDS.1);
     let (gutter, tail) = canvas.pick((72.0, 76.0), (50.0, 22.0));
     let time = Rect { x: area.x + gutter, width: area.width - gutter - tail, ..area };
@@ -93,8 +95,9 @@ impl Lane<'_> {
         let plan = facts.iter().rev().find_map(|it| {
             if let What::Began { plan, .. } = &it.1.what { Some(plan) } else { None }
         });
-        let coming =
-            self.focus.map(|_| self.settings.plan_of_round(frame.state.round, self.who, 0));
+        let round = frame.state.round;
+        let is_known = self.focus.is_some() || self.settings.by_hand && round != Workload::AnyTwo;
+        let coming = is_known.then(|| self.settings.plan_of_round(round, self.who, 0));
         let tracks: Vec<(Row, String)> = match plan.or(coming.as_ref()) {
             Some(plan) => {
                 plan.iter().map(|it| (it.row, self.settings.operation_name(*it))).collect()

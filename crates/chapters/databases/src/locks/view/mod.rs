@@ -145,6 +145,7 @@ fn event(frame: &Frame<'_, Locks>) -> (String, Colour) {
             "For one round, the transactions will ask for rows in opposite orders".to_owned(),
             Colour::Ink,
         ),
+        None if settings.by_hand => ("No transaction has begun".to_owned(), Colour::Soft),
         None => ("The transactions are about to begin".to_owned(), Colour::Soft),
     }
 }
