@@ -26,6 +26,7 @@ test("a replica that ignores the session hides Ann's own like", async () => {
   const { page, complaints, picture } = await begin("layout=replicas&load=0&lag=5000&mistake=any-replica");
   await page.getByRole("button", { name: "Break it" }).click();
   await picture.getByText("Ann missed her own write: she read 3 likes, not 4").waitFor();
+  await picture.getByText("stale: 3").first().waitFor();
   await pause(page);
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(complaints, []);

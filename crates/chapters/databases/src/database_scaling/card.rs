@@ -57,6 +57,8 @@ lab_kit::presets! { Settings::KNOBS;
         "A search names no id, so it is work for every shard.";
     "vertical-split", "A vertical split", "layout=columns&load=16&writes=50&seed=1",
         "Likes and views are on different machines. Each request needs only one of them.";
+    "by-hand", "One replica, by hand", "layout=replicas&machines=2&load=0&lag=3000",
+        "Post 8 has 3 likes, on the primary and on its replica. Let Ann like it, and then read it.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -162,6 +164,7 @@ impl Lab for DatabaseScaling {
     const ZEROS: &[(&str, &str)] = &[("load", "no other users")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Start here", &["by-hand"]),
         ("One machine", &["full", "larger"]),
         ("Replicas", &["replicas", "many-writes", "stale-read", "going-back", "session"]),
         ("Shards", &["shards", "hot-row", "rising-keys", "hashed-keys", "scatter-gather"]),
@@ -177,7 +180,7 @@ impl Lab for DatabaseScaling {
     const SCENARIO: Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("double the load", "Which machine is overloaded first?");
-    const USAGE: Usage = Usage::of(&["like", "read"]);
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["like", "read", "replicate"]));
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const COVERAGE: Coverage = COVERAGE;
     const TRIALS: &'static [Trial] = TRIALS;

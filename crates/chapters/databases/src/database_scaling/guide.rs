@@ -235,7 +235,7 @@ const STALE_READ: Stop = Stop::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "replicas",
+    preset: "by-hand",
     knob: "layout",
     tested_by: &[
         (OWN_WRITES, &[Seen(PASSED_ON), Marked("Ann’s read*is answered")]),

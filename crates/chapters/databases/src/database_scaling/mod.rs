@@ -19,6 +19,7 @@ mod router;
 mod serve;
 mod split;
 mod state;
+mod steps;
 mod table;
 #[cfg(test)]
 mod tests;

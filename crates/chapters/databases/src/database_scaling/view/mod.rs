@@ -24,7 +24,8 @@ impl View for DatabaseScaling {
     const POSTER: usize = 6;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        draw(frame, &Plan::new(frame, Canvas::of(scene.width)))
+        let plan = Plan::new(frame, Canvas::of(scene.width));
+        draw(frame, &if plan.is_about_one_post() { plan.close_up() } else { plan })
     }
 
     fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {

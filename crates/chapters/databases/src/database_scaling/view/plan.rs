@@ -3,7 +3,7 @@
 use crate::database_scaling::cluster::{Machine, Name};
 use crate::database_scaling::knobs::DatabaseScaling;
 use crate::database_scaling::observer::Answer;
-use crate::database_scaling::query::User;
+use crate::database_scaling::query::{Query, User};
 use crate::database_scaling::state::State;
 use crate::database_scaling::table::{Cell, Column, FAVOURITE, ROWS, is_kept};
 use crate::database_scaling::words::Fact;
@@ -57,6 +57,15 @@ impl<'a> Plan<'a> {
             open,
             answer: state.shown.0.answers[1].as_ref().filter(|_| is_recent && open.is_none()),
         }
+    }
+
+    /// Whether the likes of one post on its copies are all that matters.
+    pub fn is_about_one_post(&self) -> bool {
+        let is_of_post = |it: &Answer| matches!(it.query, Query::Add(..) | Query::Read(..));
+        !self.has_load()
+            && self.state.has_replicas()
+            && self.state.last_id == ROWS
+            && self.open.or(self.answer).is_none_or(is_of_post)
     }
 
     /// The same with only the likes of the post that Ann likes.

@@ -102,8 +102,13 @@ fn refused(plan: &Plan<'_>) -> Option<Tag> {
 /// Ann, her last two answers, and the log position of her session.
 fn ann(plan: &Plan<'_>) -> Tag {
     let canvas = plan.canvas;
-    let left = plan.router().x + canvas.pick(124.0, 68.0);
-    let screen = Rect::new(left, 4.0, canvas.width - 4.0 - left, canvas.pick(58.0, 44.0));
+    let left = plan.router().x + canvas.pick(124.0, 72.0);
+    let screen = Rect::new(
+        left,
+        26.0,
+        canvas.width - canvas.pick(10.0, 2.0) - left,
+        canvas.pick(62.0, 48.0),
+    );
     let tile = |(nth, answer): (usize, &Answer)| {
         let is_wrong = answer.own_write.or(answer.earlier_read).is_some();
         let tile = Tile::new(seen(answer, canvas.is_wide)).colour(if is_wrong {
@@ -111,15 +116,17 @@ fn ann(plan: &Plan<'_>) -> Tag {
         } else {
             ANN
         });
-        tile.fill(if is_wrong { Fill::Solid } else { Fill::Tint }).draw(screen.row(nth, 2, 4.0))
+        tile.fill(if is_wrong { Fill::Solid } else { Fill::Tint }).draw(screen.row(nth, 2, 8.0))
     };
     let is_used = plan.lab.settings.checks_sessions();
     let position = plan.state.session;
     let texts = [&format!("session: log position {position}")[..], &format!("position {position}")];
-    let session = fitted(screen.at(0.5, 1.0).moved(0.0, 11.0), &texts, Size::Normal, screen.width);
+    let session = fitted(screen.at(0.5, 0.0).moved(0.0, -15.0), &texts, Size::Normal, screen.width);
+    // The mark on the user's request finds the first label that fits, so the newer answer comes first.
+    let answers = Vec::from_iter(plan.state.shown.0.answers.iter().flatten().enumerate());
     tag!(g)
         .child(person(plan, 1.0, "Ann", ANN))
-        .children(plan.state.shown.0.answers.iter().flatten().enumerate().map(tile))
+        .children(answers.into_iter().rev().map(tile))
         .maybe(session.filter(|_| is_used && plan.state.has_replicas()).map(|it| it.colour(ANN)))
 }
 
