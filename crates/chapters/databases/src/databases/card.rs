@@ -39,10 +39,13 @@ lab_kit::presets! { Settings::KNOBS;
         &[(1, 0, "write"), (2, 200_000, "ask-customer")];
     "stale-filter", "A stale Bloom filter", "compare=trees&orders=576&mistake=stale-filter&seed=1",
         "A merged run keeps an old Bloom filter. A read skips the run, though the run has the key.";
+    "by-hand", "Two stores, by hand",
+        "compare=pair&requests=0&mix-sum=0&mix-hour=0&mix-word=0&mix-similar=0&seed=1",
+        "An SQL store and a key-value store hold the same 512 orders. Find one, and count the pages that each reads.";
 }
 
 const PRESET_GROUPS: &[(&str, &[&str])] = &[
-    ("Layouts", &["nine-stores", "no-indexes", "few-customers"]),
+    ("Layouts", &["by-hand", "nine-stores", "no-indexes", "few-customers"]),
     ("Rankings", &["shop", "reports", "feed"]),
     ("Writes", &["two-trees", "ascending-keys"]),
     ("Mistakes", &["forgotten-index", "stale-filter"]),
@@ -136,7 +139,7 @@ impl Lab for Databases {
         "The same orders in nine layouts. The pages that a query reads light up.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
     const CHOICES: &[(&str, &[&str])] = &[
-        ("compare", &["nine stores", "ranking", "two trees"]),
+        ("compare", &["nine stores", "ranking", "two trees", "two stores"]),
         ("indexes", &["none", "customer and time", "those that the mix uses", "all"]),
         (
             "mistake",
@@ -160,7 +163,7 @@ impl Lab for Databases {
     const SCENARIO: Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("write an order, and skip the indexes", "Do all layouts still give the same answer?");
-    const USAGE: Usage = Usage::of(&["write", "ask-order", "ask-sum"]);
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&[]));
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const SMALL: Option<Small> = Some(SMALL);
     const COVERAGE: Coverage = COVERAGE;

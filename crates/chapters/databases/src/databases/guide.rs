@@ -209,7 +209,7 @@ pub const SCENARIO: Scenario = Scenario::new(
 );
 
 pub(super) const PLAY: Play =
-    Play { preset: "nine-stores", knob: "indexes", tested_by: &[(SAME, &[Counted("answers", 1)])] };
+    Play { preset: "by-hand", knob: "indexes", tested_by: &[(SAME, &[Counted("answers", 1)])] };
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

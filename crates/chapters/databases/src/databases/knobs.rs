@@ -8,6 +8,7 @@ kernel::choices! {
         Stores = "stores",
         Ranking = "ranking",
         Trees = "trees",
+        Pair = "pair",
     }
 }
 
@@ -54,7 +55,8 @@ kernel::knobs! {
     /// The orders, the stores, and the mix of requests.
     #[derive(Clone, Debug)]
     pub struct Settings {
-        /// Nine stores on one request, their ranking on a mix of requests, or a B+ tree beside an LSM tree.
+        /// Nine stores on one request, their ranking on a mix of requests, a B+ tree beside an LSM tree, or only the
+        /// stores Rows and Key-value.
         major compare: Compare = 0, Compare::RANGE, "Compare";
         /// How many orders each store has at the start. The two trees start empty, and take this many.
         major orders: u16 = 512, Log(16, 4_096), "Orders";

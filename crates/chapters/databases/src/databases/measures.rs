@@ -54,7 +54,7 @@ fn pages(fact: &Fact, layout: Layout) -> Option<i64> {
     match fact {
         Fact::Asked(it) => Some(it.reply(layout).trace.count.into()),
         Fact::Written(it) => Some(it.traffic[layout as usize].into()),
-        Fact::Batch(_) => None,
+        Fact::Batch(_) | Fact::Unknown(_) => None,
     }
 }
 

@@ -20,6 +20,7 @@ mod questions;
 mod ranking;
 mod reader;
 mod shop;
+mod steps;
 mod store;
 #[cfg(test)]
 mod tests;

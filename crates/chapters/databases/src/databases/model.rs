@@ -52,6 +52,17 @@ pub enum Action {
     Import,
     /// Shows one store large, or all nine.
     Open(Option<Layout>),
+    /// Asks about the order with this id.
+    About(Topic, u16),
+}
+
+impl Action {
+    /// Reads the text of an [`Action::About`].
+    pub fn about(text: &str) -> Option<Action> {
+        let (topic, id) = text.split_once(':')?;
+        let topic = Topic::ALL.iter().find(|it| it.name() == topic)?;
+        Some(Action::About(*topic, id.parse().ok().filter(|id| (1..=9_999).contains(id))?))
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -59,6 +70,8 @@ pub enum Fact {
     Asked(Rc<Asked>),
     Written(Rc<Written>),
     Batch(Rc<Batch>),
+    /// The user asks for an id that no order has.
+    Unknown(u16),
 }
 
 /// The pages of a run.
@@ -85,6 +98,15 @@ pub struct State {
     pub answers: Aside<u32>,
 }
 
+impl State {
+    pub fn order_count(&self) -> usize {
+        match &self.disks.0 {
+            Disks::Shop(shop) => shop.orders.len(),
+            Disks::Trees(trees) => trees.orders.len(),
+        }
+    }
+}
+
 impl Databases {
     pub(super) fn new(settings: Settings) -> Databases {
         Databases { settings, seed: 0, shared: Rc::default() }
@@ -100,6 +122,14 @@ impl Databases {
 
     pub(super) fn can_write(&self, state: &State) -> bool {
         self.settings.compare != Compare::Trees && state.added.len() < ADDED_MAX
+    }
+
+    /// All actions without a free argument.
+    fn menu(&self, state: &State) -> Vec<Action> {
+        let mut menu = Vec::new();
+        self.actions(state, &mut menu);
+        self.by_hand(state, &mut menu);
+        menu
     }
 
     /// Whether another request or batch arrives by itself.
@@ -138,14 +168,22 @@ impl Databases {
     }
 
     fn ask(&self, state: &mut State, topic: Topic, is_about_newest: bool, cx: &mut Cx<'_, Self>) {
-        let Disks::Shop(shop) = &state.disks.0 else { return };
-        let count = shop.orders.len();
+        let count = state.order_count();
         let position = if is_about_newest {
             count - 1
         } else {
             self.draw_subject(&mut state.luck, topic, count, cx)
         };
-        let asked = shop.ask(&self.settings, Question { topic, about: shop.orders[position] });
+        self.ask_about(state, topic, position, cx);
+    }
+
+    fn ask_about(&self, state: &mut State, topic: Topic, position: usize, cx: &mut Cx<'_, Self>) {
+        let Disks::Shop(shop) = &state.disks.0 else { return };
+        let Some(&about) = shop.orders.get(position) else {
+            state.latest.0 = None;
+            return cx.tell(Fact::Unknown(position as u16 + 1));
+        };
+        let asked = shop.ask(&self.settings, Question { topic, about });
         state.answers.0 += 1;
         tell(state, Fact::Asked(Rc::new(asked)), cx);
     }
@@ -210,7 +248,7 @@ impl Model for Databases {
     fn start(&self) -> (State, Vec<(Span, Event)>) {
         let disks = match self.settings.compare {
             Compare::Trees => Disks::Trees(Rc::new(Trees::new(&self.settings))),
-            Compare::Stores | Compare::Ranking => Disks::Shop(self.stock().clone()),
+            _ => Disks::Shop(self.stock().clone()),
         };
         let state = State {
             arrived: 0,
@@ -252,6 +290,18 @@ impl Model for Databases {
         }
     }
 
+    fn accepts(&self, state: &State, action: &Action) -> bool {
+        match action {
+            Action::About(..) => self.settings.compare != Compare::Trees,
+            _ => self.menu(state).contains(action),
+        }
+    }
+
+    fn read_action(&self, state: &State, text: &str) -> Option<Action> {
+        Action::about(text)
+            .or_else(|| self.menu(state).into_iter().find(|it| self.write_action(it) == text))
+    }
+
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
         match action {
             Action::Ask(topic) => self.ask(state, topic, state.is_fresh, cx),
@@ -264,6 +314,7 @@ impl Model for Databases {
                 cx.after_once(Span::millis(2_000), Event::LookBack);
             }
             Action::Open(layout) => state.opened = layout,
+            Action::About(topic, id) => self.ask_about(state, topic, usize::from(id) - 1, cx),
         }
         // The mix waits, so that the user has time to see the result.
         if cx.cancel(&Event::Next) {
@@ -297,6 +348,7 @@ impl Model for Databases {
             Action::Write => "write".to_owned(),
             Action::Import => "import".to_owned(),
             Action::Open(layout) => ["open-", layout.map_or("all", Layout::name)].concat(),
+            Action::About(topic, id) => format!("{}:{id}", topic.name()),
         }
     }
 

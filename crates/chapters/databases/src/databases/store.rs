@@ -35,6 +35,9 @@ impl Layout {
         "Vectors",
     ];
 
+    /// One SQL store and one NoSQL store.
+    pub const PAIR: [Layout; 2] = [Layout::Rows, Layout::KeyValue];
+
     pub const fn title(self) -> &'static str {
         Layout::TITLES[self as usize]
     }

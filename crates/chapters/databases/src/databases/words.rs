@@ -1,9 +1,11 @@
 //! The words of questions, actions and facts.
 
+use super::file::Role;
 use super::knobs::{Compare, Key, Settings};
 use super::model::{Action, Databases, Disks, Fact, State};
 use super::order::{Field, WORDS};
 use super::question::{Answer, NEAREST, Question, Topic};
+use super::reader::Plan;
 use super::shop::Asked;
 use super::store::Layout;
 use super::trees::{B_TREE, Batch, LSM_TREE, NAMES};
@@ -45,6 +47,24 @@ pub fn answer(topic: Topic, answer: &Answer) -> String {
     }
 }
 
+/// A plan in a few words.
+pub fn plan(plan: Plan) -> &'static str {
+    match plan {
+        Plan::Scan => "a full scan",
+        Plan::Key => "a lookup by key",
+        Plan::Join => "a join of two tables",
+        Plan::Columns => "column by column",
+        Plan::Runs => "a lookup in each run",
+        Plan::Only(Role::Edges) => "along the edges",
+        Plan::Only(Role::Points) => "chunks of points",
+        Plan::Only(Role::Words) => "the word’s list",
+        Plan::Only(Role::Tastes) => "the nearest cells",
+        Plan::Only(_) => "the index alone",
+        Plan::Through(Role::Edges) => "edges, then orders",
+        Plan::Through(_) => "index, then orders",
+    }
+}
+
 /// The key that the two trees read.
 pub fn key(settings: &Settings, batch: &Batch) -> String {
     format!("{} {}", if settings.sort_key == Key::Id { "order" } else { "customer" }, batch.key)
@@ -74,7 +94,7 @@ pub fn error(fact: &Fact) -> Option<String> {
                 counted(truth as u64, "order")
             ))
         }
-        Fact::Written(_) => None,
+        Fact::Written(_) | Fact::Unknown(_) => None,
     }
 }
 
@@ -91,6 +111,7 @@ pub fn name(action: Action) -> String {
         Action::Import => "Write an order, and skip the indexes",
         Action::Open(None) => "Show all nine stores",
         Action::Open(Some(layout)) => return ["Look into ", layout.title()].concat(),
+        Action::About(topic, id) => return format!("{}, by order {id}", name(Action::Ask(topic))),
     };
     text.to_owned()
 }
@@ -116,6 +137,7 @@ fn say_asked(asked: &Asked) -> Said {
 pub fn say(settings: &Settings, fact: &Fact) -> Said {
     let said = match fact {
         Fact::Asked(asked) => say_asked(asked),
+        Fact::Unknown(id) => Said::plain(format!("There is no order {id}")),
         Fact::Written(it) if it.skips_indexes => {
             let id = it.order[Field::Id];
             Said::mark(Tone::Wait, format!("Order {id} is written, but not to the indexes"))
@@ -172,6 +194,8 @@ pub fn summary(lab: &Databases, state: &State) -> String {
     }
     match &state.latest.0 {
         Some(fact) => say(settings, fact).text + ".",
-        None => format!("Nine stores hold the same {}.", counted(settings.orders, "order")),
+        None => {
+            format!("The stores hold the same {}.", counted(state.order_count() as u64, "order"))
+        }
     }
 }

@@ -4,16 +4,15 @@
 mod close_up;
 mod layouts;
 mod pages;
+mod pair;
 mod ranks;
 mod shapes;
 mod stores;
 mod story;
 mod two_trees;
 
-use super::file::Role;
 use super::knobs::{Compare, Settings};
 use super::model::{Action, Databases, Disks, State};
-use super::reader::Plan;
 use kernel::{Frame, Model};
 use lab_kit::Lab;
 use lab_kit::view::pick::{Hear, press};
@@ -79,24 +78,6 @@ impl Picture<'_> {
     }
 }
 
-/// A plan in a few words.
-fn plan_name(plan: Plan) -> &'static str {
-    match plan {
-        Plan::Scan => "a full scan",
-        Plan::Key => "a lookup by key",
-        Plan::Join => "a join of two tables",
-        Plan::Columns => "column by column",
-        Plan::Runs => "a lookup in each run",
-        Plan::Only(Role::Edges) => "along the edges",
-        Plan::Only(Role::Points) => "chunks of points",
-        Plan::Only(Role::Words) => "the word’s list",
-        Plan::Only(Role::Tastes) => "the nearest cells",
-        Plan::Only(_) => "the index alone",
-        Plan::Through(Role::Edges) => "edges, then orders",
-        Plan::Through(_) => "index, then orders",
-    }
-}
-
 /// The face of a small button.
 fn chip(text: &str, is_chosen: bool, colour: Colour) -> Tile {
     let (fill, colour) = if is_chosen { (Fill::Tint, colour) } else { (Fill::Wash, Colour::Soft) };
@@ -105,15 +86,16 @@ fn chip(text: &str, is_chosen: bool, colour: Colour) -> Tile {
 
 fn draw(frame: &Frame<'_, Databases>, scene: &Scene, topic: Option<&str>) -> Html {
     let (settings, canvas) = (&frame.model.settings, Canvas::of(scene.width));
-    let is_story = topic.is_some();
+    let (is_story, is_pair) = (topic.is_some(), settings.compare == Compare::Pair);
     let picture = Picture { frame, scene, settings, state: frame.state, canvas, is_story };
     let body = match (&frame.state.disks.0, topic) {
         (Disks::Trees(trees), _) => picture.trees(trees),
         _ if settings.compare == Compare::Ranking => picture.ranking(),
         (Disks::Shop(shop), Some(topic)) => picture.story(shop, topic),
+        (Disks::Shop(shop), None) if is_pair => picture.pair(shop),
         (Disks::Shop(shop), None) => picture.stores(shop),
     };
-    let navigation = (!is_story).then(|| picture.navigation());
+    let navigation = (!is_story && !is_pair).then(|| picture.navigation());
     let parts = tag!(g, class: "databases").child(body).maybe(navigation);
     canvas.svg(frame.model.summary(frame.state)).child(parts).into()
 }

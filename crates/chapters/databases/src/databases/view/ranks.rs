@@ -4,9 +4,10 @@ use super::super::knobs::Settings;
 use super::super::question::Topic;
 use super::super::ranking::{Costs, Ranking, SAMPLES, TIE};
 use super::super::store::{Layout, secondary_indexes};
+use super::super::words;
 use super::layouts::Drawing;
 use super::pages::Light;
-use super::{Picture, REQUESTS, plan_name};
+use super::{Picture, REQUESTS};
 use kernel::decimal::{fixed, significant};
 use lab_kit::measure::numbers::{percentage, things};
 use widgets::circle::Place;
@@ -135,7 +136,7 @@ impl Picture<'_> {
         let how = costs
             .plans
             .get(worst)
-            .map_or(String::new(), |plan| [" (", plan_name(*plan), ")"].concat());
+            .map_or(String::new(), |plan| [" (", words::plan(*plan), ")"].concat());
         let pages = significant(costs.pages[worst], 2);
         let noun = if pages == "1" { "page" } else { "pages" };
         let part = format!("“{}”, {pages} {noun} each", REQUESTS[worst]);

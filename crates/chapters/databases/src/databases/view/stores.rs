@@ -11,7 +11,7 @@ use super::super::words;
 use super::close_up::CloseUp;
 use super::layouts::Drawing;
 use super::pages::{Light, READ, WRITTEN};
-use super::{Picture, REQUESTS, chip, plan_name, story};
+use super::{Picture, REQUESTS, chip, story};
 use lab_kit::measure::numbers::counted;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, figure, label, spotlight};
@@ -25,16 +25,7 @@ const TRACE_MICROS: u64 = 1_500_000;
 
 impl Picture<'_> {
     pub fn stores(&self, shop: &Shop) -> Tag {
-        let title = match &self.state.latest.0 {
-            Some(Fact::Asked(asked)) => words::question(&asked.question),
-            Some(Fact::Written(it)) if it.skips_indexes => {
-                format!("New order {} skips the indexes", it.order[Field::Id])
-            }
-            Some(Fact::Written(it)) => {
-                format!("New order {} changes these pages", it.order[Field::Id])
-            }
-            _ => format!("The same {}, on pages", counted(shop.orders.len() as u64, "order")),
-        };
+        let title = self.title(shop);
         let at = self.canvas.pick(Place::new(4.0, 50.0), Place::new(2.0, 66.0));
         let (verdict, colour) = self.verdict();
         let verdict =
@@ -55,6 +46,20 @@ impl Picture<'_> {
                     .map_or_else(|| self.all(shop, area), |layout| self.one(shop, layout)),
             )
             .child(verdict.within(self.canvas.pick(402.0, 338.0), 1))
+    }
+
+    /// The latest request in a line.
+    pub fn title(&self, shop: &Shop) -> String {
+        match &self.state.latest.0 {
+            Some(Fact::Asked(asked)) => words::question(&asked.question),
+            Some(Fact::Written(it)) if it.skips_indexes => {
+                format!("New order {} skips the indexes", it.order[Field::Id])
+            }
+            Some(Fact::Written(it)) => {
+                format!("New order {} changes these pages", it.order[Field::Id])
+            }
+            _ => format!("The same {}, on pages", counted(shop.orders.len() as u64, "order")),
+        }
     }
 
     pub fn asked(&self) -> Option<&Asked> {
@@ -261,7 +266,7 @@ impl Picture<'_> {
 
     /// The name of the open store, its pages, and its plan.
     fn count(&self, layout: Layout, light: Light<'_>) -> Tag {
-        let plan = self.asked().map_or("", |asked| plan_name(asked.reply(layout).plan));
+        let plan = self.asked().map_or("", |asked| words::plan(asked.reply(layout).plan));
         if !self.canvas.is_wide {
             let pages = light
                 .trace

@@ -4,7 +4,7 @@ use super::super::file::Role;
 use super::super::shop::Shop;
 use super::super::store::Layout;
 use super::super::words;
-use super::{Picture, plan_name};
+use super::Picture;
 use lab_kit::measure::numbers::counted;
 use widgets::circle::Place;
 use widgets::diagram::{Rect, Size, label};
@@ -74,7 +74,7 @@ impl Picture<'_> {
             let words = if light.count == 1 { "page read" } else { "pages read" };
             let end = right.moved(-78.0, self.canvas.pick(9.0, 0.0));
             let number = label(end, light.count.to_string()).end().bold().colour(light.colour);
-            let plan = label(left.moved(0.0, 21.0), plan_name(asked.reply(layout).plan)).start();
+            let plan = label(left.moved(0.0, 21.0), words::plan(asked.reply(layout).plan)).start();
             tag!(g)
                 .child(number.size(self.canvas.pick(Size::Huge, Size::Large)))
                 .child(label(end.moved(6.0, self.canvas.pick(8.0, 1.0)), words).start())
