@@ -160,10 +160,11 @@ impl LabPage {
                     .children(values.map(choice)),
             )
         });
-        let (switch, plain) = (
-            switch.map(Html::from).unwrap_or_default(),
-            self.still(Part::Ordinary(lab, self.show.buttons.clone())),
-        );
+        let switch = switch.map(Html::from).unwrap_or_default();
+        if is_stuck {
+            return [switch, own, Html::default()];
+        }
+        let plain = self.still(Part::Ordinary(lab, self.show.buttons.clone()));
         if steps.fields_first { [switch, own, plain] } else { [switch, plain, own] }
     }
 
