@@ -13,7 +13,7 @@ use kernel::sweep::Length;
 use kernel::{Knob, Span};
 use lab_kit::check::grid::Grid;
 use lab_kit::check::{Coverage, Mean, Mistake, Trial};
-use lab_kit::guide::{Guide, Scenario};
+use lab_kit::guide::{Guide, Scenario, Usage};
 use lab_kit::measure::formula::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, Preset};
 
@@ -53,6 +53,9 @@ lab_kit::presets! { Login::KNOBS;
     "removed", "Removed, and still inside", "login=token&rights=token&seed=1",
         "Alice is taken off the list. Her token still carries the permission to read.",
         &[(6, 4_200_000, "remove")];
+    "log-in", "Log in yourself", "by-hand=on&seed=1",
+        "The site Photos wants data from your account at the site Accounts, but must not see your password. \
+         Press “Log in”.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -121,7 +124,7 @@ const LIFE_LEFT: Formula = Formula {
     ],
     source: JWT,
     value: |knobs| {
-        let lab = Login::read(knobs);
+        let lab = Login::of(knobs);
         let left = f64::from(lab.lifetime) / 2.0 - HOP.as_secs_f64();
         lab.has_tokens()
             .then_some(left)
@@ -191,6 +194,7 @@ impl Lab for Login {
     };
     const PICTURE: &'static str = "A sequence diagram of a browser, two sites and an attacker, with the secrets that each message carries.";
     const KNOBS: &'static [Knob] = Login::KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] = &[
         ("login", &["code flow", "password", "token", "single sign-on"]),
         ("pkce", &["off", "plain", "S256", "S256, no downgrade"]),
@@ -202,7 +206,10 @@ impl Lab for Login {
     ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("The code flow", &["code-flow", "stolen-code", "public-client", "no-state", "downgrade"]),
+        (
+            "The code flow",
+            &["log-in", "code-flow", "stolen-code", "public-client", "no-state", "downgrade"],
+        ),
         ("Where state and PKCE fail", &["leaked-request", "phishing"]),
         ("Passwords and tokens", &["password", "token", "forged", "wrong-site", "removed"]),
     ];
@@ -215,6 +222,8 @@ impl Lab for Login {
     const SCENARIO: Scenario = SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("let Mallory steal Alice’s secret", "Can she log in with it?");
+    const USAGE: Usage =
+        super::visit::STEPS.with(Usage::of(&["allow|exchange|read-contacts", "deny|read-mail"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const COVERAGE: Coverage = COVERAGE;
     const TRIALS: &'static [Trial] = TRIALS;
@@ -226,7 +235,7 @@ impl Lab for Login {
     const MEASURE: Length = Length::after(Span::ZERO, Span::secs(4_000), 20_000);
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {
-        Ok(Self::read(knobs))
+        Ok(Self::of(knobs))
     }
 
     fn sabotage(&self, _: &State) -> Option<Action> {

@@ -2,6 +2,7 @@
 
 use super::message::{Audience, Message, Node, Outcome, Person, Request, Response, owned};
 use super::policy::Refusal;
+use super::scopes::{Scope, Scopes, Status};
 use kernel::{Sense, Span, Tone};
 
 /// The true history of a secret in a request. No site reads it.
@@ -76,6 +77,10 @@ pub enum Fact {
     },
     Outlasted,
     Listed(bool),
+    /// The user allows these scopes, or denies the consent.
+    Consented(Option<Scopes>),
+    /// Photos asks the API of Accounts for the data of a scope.
+    Called(Scope, Status),
 }
 
 impl Origin {
@@ -109,6 +114,8 @@ impl Fact {
             Fact::Shown { browser, outcome: Ok(account), .. } => {
                 note(if browser == account { Tone::Ok } else { Tone::Lost }, browser.browser())
             }
+            Fact::Called(_, Status::Ok) => note(Tone::Ok, Node::Accounts),
+            Fact::Called(..) => note(Tone::Lock, Node::Accounts),
             _ => Sense::PLAIN,
         }
     }
@@ -189,6 +196,11 @@ impl Fact {
             Fact::Outlasted => "a token would have expired by now, but the password has not".into(),
             Fact::Listed(true) => "Alice is put on the album’s list".into(),
             Fact::Listed(false) => "Alice is taken off the album’s list".into(),
+            Fact::Consented(Some(scopes)) => line(&["Alice allows ", scopes.words()]),
+            Fact::Consented(None) => "Alice denies the consent".into(),
+            Fact::Called(scope, status) => {
+                line(&["Photos asks Accounts for the ", scope.data(), ": ", status.words()])
+            }
         }
     }
 }

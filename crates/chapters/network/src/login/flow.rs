@@ -171,7 +171,7 @@ impl Step<'_, '_> {
         }
     }
 
-    fn leak_response(&mut self, response: Response) {
+    pub fn leak_response(&mut self, response: Response) {
         let is_ambush = std::mem::take(&mut self.state.is_lurking);
         if self.lab.leak.has_response() || is_ambush {
             let known = &mut self.state.flow.known;

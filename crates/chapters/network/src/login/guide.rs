@@ -272,7 +272,7 @@ const fn expiry_shield(under: &'static str) -> Shield {
 }
 
 pub(super) const PLAY: Play = Play {
-    preset: "code-flow",
+    preset: "log-in",
     knob: "pkce",
     tested_by: &[
         (NO_TOKEN, &[Seen(CODE_REFUSED), Counted("attacks", 1)]),
@@ -298,6 +298,6 @@ pub const GUIDE: Guide = Guide {
         expiry_shield("login=token"),
         expiry_shield("login=single-sign-on"),
     ],
-    paced: &[],
+    paced: &["log-in"],
     ..lesson::GUIDE
 };

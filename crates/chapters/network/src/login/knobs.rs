@@ -88,6 +88,8 @@ kernel::knobs! {
         minor lifetime: u32 = 20, Log(10, 3_600), "Token lifetime", "s";
         /// A check that Photos leaves out, for a login by token. Only single sign-on has a second audience.
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        /// Nobody logs in but you, and the code flow stops at your consent and at the code.
+        minor by_hand: bool = 0, Switch, "One login, by hand";
     }
 }
 
@@ -102,6 +104,11 @@ impl Leak {
 }
 
 impl Login {
+    /// The model of these knob values.
+    pub(super) fn of(knobs: &[i64]) -> Login {
+        Login::read(&lab_kit::steps::Second::completed(knobs, Login::KNOBS))
+    }
+
     pub fn is_code_flow(&self) -> bool {
         self.login == Method::CodeFlow
     }

@@ -24,6 +24,7 @@ mod questions;
 #[cfg(feature = "view")]
 mod real;
 mod record;
+mod scopes;
 mod sources;
 mod state;
 mod step;
@@ -31,6 +32,7 @@ mod step;
 mod tests;
 #[cfg(feature = "view")]
 mod view;
+mod visit;
 
 mod lesson {
     lab_kit::include_lesson!("src/login/lesson.md");

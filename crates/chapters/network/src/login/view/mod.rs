@@ -17,7 +17,9 @@ use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab};
 use piece::colour;
+use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour};
+use widgets::tag::Tag;
 use yew::Html;
 
 impl View for Login {
@@ -44,7 +46,26 @@ impl View for Login {
             CODE_ALONE => &[Node::Alice, Node::Photos, Node::Accounts],
             _ => &[Node::Alice, Node::Photos, Node::Accounts, Node::Mallory],
         };
-        let diagram = sequence::draw(frame, canvas, parties, &rows);
+        let diagram = sequence::draw(frame, canvas, parties, Node::Alice.name(), &rows);
         canvas.svg(lab.summary(frame.state)).child(diagram).into()
     }
+}
+
+/// The diagram below a height, with the user's name in the place of Alice's.
+pub(super) fn diagram_of_user(
+    frame: &Frame<'_, Login>,
+    mut canvas: Canvas,
+    top: f64,
+    user: &str,
+    has_thief: bool,
+) -> Tag {
+    let mut rows = rows::of(frame, false);
+    for piece in rows.iter_mut().flat_map(|row| &mut row.pieces) {
+        piece.text = piece.text.replace(Node::Alice.name(), user);
+    }
+    let parties = [Node::Alice, Node::Photos, Node::Accounts, Node::Mallory];
+    canvas.height -= top;
+    let diagram =
+        sequence::draw(frame, canvas, &parties[..3 + usize::from(has_thief)], user, &rows);
+    sequence::placed(Place::new(0.0, top), diagram)
 }

@@ -7,6 +7,7 @@ use crate::login::knobs::{Login, Pkce};
 use crate::login::message::Person::{Alice, Mallory};
 use crate::login::message::{Audience, Event, Message, Node, Person};
 use crate::login::policy::Refusal;
+use crate::login::scopes::{Scope, Status};
 use kernel::Frame;
 use widgets::diagram::Colour;
 use widgets::diagram::Colour::{Ink, Lost, Soft, Wait};
@@ -96,8 +97,22 @@ impl Reader<'_> {
 
     /// An answer to a request of Mallory, which takes no time in the model.
     fn give_mallory(&mut self, pieces: Vec<Piece>) {
-        let (from, to) = (Node::Accounts, Node::Mallory);
-        self.add(Form::Arrow { from, to, part: 1.0, is_served: false }, colour(Mallory), pieces);
+        self.arrived(Node::Accounts, Node::Mallory, colour(Mallory), pieces);
+    }
+
+    fn arrived(&mut self, from: Node, to: Node, colour: Colour, pieces: Vec<Piece>) {
+        self.add(Form::Arrow { from, to, part: 1.0, is_served: false }, colour, pieces);
+    }
+
+    /// A request of Photos for the user's data, and its answer.
+    fn call(&mut self, scope: Scope, status: Status) {
+        let mut token = TOKEN.of((status != Status::Unauthorized).then_some(Alice));
+        token.text = token.short().into();
+        let request = vec![words(["GET /", scope.data()].concat(), Ink), token];
+        self.arrived(Node::Photos, Node::Accounts, colour(Alice), request);
+        let (sign, tone) = if status == Status::Ok { ("✓ ", Colour::Ok) } else { ("✕ ", Lost) };
+        let answer = vec![words([sign, status.words()].concat(), tone)];
+        self.arrived(Node::Accounts, Node::Photos, tone, answer);
     }
 
     /// What a message carries.
@@ -161,6 +176,12 @@ impl Reader<'_> {
                 return;
             }
             Fact::Accessed(access) => return self.check_request(access),
+            Fact::Called(scope, status) => return self.call(scope, status),
+            Fact::Consented(Some(_)) => (Node::Accounts, Soft, vec![words(fact.words(), Ink)]),
+            Fact::Consented(None) => {
+                let pieces = vec![words("redirect", Soft), words("✕ access_denied", Lost)];
+                return self.arrived(Node::Accounts, Node::Alice, Lost, pieces);
+            }
             Fact::Shown { outcome: Err(_), .. } => return,
             Fact::Shown { browser, outcome, .. } if outcome != Ok(browser) => {
                 return self.breach(browser.browser(), fact.words());

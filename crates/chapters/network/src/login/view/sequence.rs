@@ -18,12 +18,20 @@ use widgets::way::Way;
 struct Diagram<'a> {
     canvas: Canvas,
     parties: &'a [Node],
+    /// The name of the user.
+    user: &'a str,
     /// The height of a row.
     pitch: f64,
 }
 
-pub fn draw(frame: &Frame<'_, Login>, canvas: Canvas, parties: &[Node], rows: &[Row]) -> Tag {
-    let diagram = Diagram { canvas, parties, pitch: canvas.pick(32.0, 26.0) };
+pub fn draw(
+    frame: &Frame<'_, Login>,
+    canvas: Canvas,
+    parties: &[Node],
+    user: &str,
+    rows: &[Row],
+) -> Tag {
+    let diagram = Diagram { canvas, parties, user, pitch: canvas.pick(32.0, 26.0) };
     let lifetime = lifetime(frame, canvas);
     let has_lifetime = matches!(frame.model.login, Method::Password | Method::Token);
     let head = if has_lifetime { diagram.pitch } else { 0.0 };
@@ -68,7 +76,7 @@ fn lifetime(frame: &Frame<'_, Login>, canvas: Canvas) -> Option<Tag> {
     )
 }
 
-fn placed(at: Place, tag: Tag) -> Tag {
+pub fn placed(at: Place, tag: Tag) -> Tag {
     tag!(g, transform: ["translate(", &length(at.x), " ", &length(at.y), ")"].concat()).child(tag)
 }
 
@@ -96,7 +104,9 @@ impl Diagram<'_> {
         };
         let (x, canvas) = (self.x(party), self.canvas);
         let at = |wide: f64, narrow: f64| Place::new(x, head + canvas.pick(wide, narrow));
-        let name = label(at(42.0, 30.0), party.name()).size(canvas.pick(Size::Large, Size::Normal));
+        let name = if party == Node::Alice { self.user } else { party.name() };
+        let name = label(at(42.0, 30.0), name).size(canvas.pick(Size::Large, Size::Normal));
+        let name = name.within(canvas.width / self.parties.len() as f64, 1);
         tag!(g)
             .child(icon(shape, at(17.0, 12.0), canvas.pick(28.0, 20.0)).colour(colour))
             .child(name.bold().colour(colour))
