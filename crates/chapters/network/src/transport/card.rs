@@ -10,7 +10,7 @@ use kernel::sweep::Length;
 use lab_kit::check::grid::Grid;
 use lab_kit::check::tally::Tally;
 use lab_kit::check::{Coverage, Small, Trial};
-use lab_kit::guide::{Guide, Scenario};
+use lab_kit::guide::{Guide, Scenario, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
@@ -43,6 +43,9 @@ lab_kit::presets! { Transport::KNOBS;
         "Alice’s router takes a new port for each destination. No direct path works, so TURN relays the call.";
     "overtaking", "Packets overtake each other", "protocol=tcp&packets=3&window=2&overtaking=on&seed=1",
         "Each packet takes its own time. The tab Check tries every order of arrival, and TCP delivers in order.";
+    "send", "Send your own words", "by-hand=on&seed=1",
+        "A client sends the same words by TCP and by UDP, one word in each packet. Press “Send”, or press a \
+         word to lose it.";
 }
 
 impl Lab for Transport {
@@ -58,6 +61,7 @@ impl Lab for Transport {
     };
     const PICTURE: &'static str = "One sentence goes by TCP and by UDP, and a word is lost";
     const KNOBS: &'static [Knob] = Transport::KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] = &[
         ("example", &["a sentence", "a game", "a file", "a call", "alternating bit"]),
         ("protocol", &["both", "TCP", "UDP"]),
@@ -67,7 +71,7 @@ impl Lab for Transport {
     ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("TCP beside UDP", &["calm", "hole", "game"]),
+        ("TCP beside UDP", &["send", "calm", "hole", "game"]),
         ("How fast TCP sends", &["slow-reader", "back-off", "file", "sawtooth"]),
         ("Old packets", &["old-syn", "two-way", "overtaking", "alternating-bit", "wrap"]),
         ("Peer to peer", &["call", "relay"]),
@@ -83,6 +87,7 @@ impl Lab for Transport {
     const FIRST_TRY: (&'static str, &'static str) =
         ("lose a second packet", "Which protocol fills the holes, and when?");
     const FIRST_TRY_AFTER: Option<&'static str> = Some("client opens");
+    const USAGE: Usage = super::own_words::STEPS.with(Usage::of(&[]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const COVERAGE: Coverage = trials::COVERAGE;
     const TRIALS: &'static [Trial] = trials::TRIALS;
@@ -99,7 +104,7 @@ impl Lab for Transport {
     });
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {
-        Ok(Transport::read(knobs))
+        Ok(Transport::of(knobs))
     }
 
     fn sabotage(&self, state: &State) -> Option<Action> {

@@ -211,7 +211,7 @@ pub const SCENARIO: Scenario =
     Scenario::new("example loss packets round-trip reading overtaking", &[Work::Count("read")]);
 
 pub(super) const PLAY: Play = Play {
-    preset: "hole",
+    preset: "send",
     knob: "loss",
     tested_by: &[
         (ORDER, &[Seen(BLOCKED), Seen(TIMED_OUT)]),
@@ -239,6 +239,6 @@ pub const GUIDE: Guide = Guide {
             "The hole is never filled, and the words behind it wait for ever.",
         ),
     }],
-    paced: &["hole", "back-off", "old-syn", "two-way", "wrap", "slow-reader"],
+    paced: &["send", "hole", "back-off", "old-syn", "two-way", "wrap", "slow-reader"],
     ..lesson::GUIDE
 };

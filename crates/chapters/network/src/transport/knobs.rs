@@ -81,10 +81,17 @@ kernel::knobs! {
         minor bob_nat: Nat = 3, Nat::RANGE, "Bob’s NAT";
         /// Whether a TURN server relays a call that finds no direct path.
         minor turn: bool = 1, Switch, "TURN server";
+        /// The client sends nothing but your own words, by TCP and by UDP.
+        minor by_hand: bool = 0, Switch, "Your words, by hand";
     }
 }
 
 impl Transport {
+    /// The model of these knob values.
+    pub(super) fn of(knobs: &[i64]) -> Transport {
+        Transport::read(&lab_kit::steps::Second::completed(knobs, Transport::KNOBS))
+    }
+
     pub(super) fn has_tcp(&self) -> bool {
         match self.example {
             Example::Sentence | Example::Game => self.protocol != Protocols::Udp,

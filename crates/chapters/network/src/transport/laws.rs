@@ -35,10 +35,10 @@ pub const DUPLICATE: &str = "A duplicate is ignored";
 
 pub const LAWS: &[Law<Transport>] = &[
     Law::always(ORDER, |lab, state, _| in_order(judged(lab, state, Protocol::Tcp))),
-    Law::at_rest(ARRIVES, |lab, state, _| all_read(lab, judged(lab, state, Protocol::Tcp))),
-    Law::recoverable(CAN_FINISH, |lab, state, _| all_read(lab, judged(lab, state, Protocol::Tcp))),
+    Law::at_rest(ARRIVES, |lab, state, _| all_read(lab, state, Protocol::Tcp)),
+    Law::recoverable(CAN_FINISH, |lab, state, _| all_read(lab, state, Protocol::Tcp)),
     Law::always(UDP_ORDER, |lab, state, _| in_order(judged(lab, state, Protocol::Udp))),
-    Law::at_rest(UDP_ARRIVES, |lab, state, _| all_read(lab, judged(lab, state, Protocol::Udp))),
+    Law::at_rest(UDP_ARRIVES, |lab, state, _| all_read(lab, state, Protocol::Udp)),
     Law::always(ONCE, |_, state, _| match state {
         State::AlternatingBit(protocol) if protocol.is_wrong => {
             Err("a value was skipped, or delivered twice".into())
@@ -103,8 +103,13 @@ fn in_order(reader: Option<&Reader>) -> Holds {
     Err(format!("the application read packet {got} in the place of packet {expected}").into())
 }
 
-fn all_read(lab: &Transport, reader: Option<&Reader>) -> Holds {
-    match reader.is_none_or(|reader| reader.has_all(lab.packets)) {
+fn all_read(lab: &Transport, state: &State, protocol: Protocol) -> Holds {
+    let parts = match state {
+        // Each text of the user's has a length of its own.
+        State::Transfer(transfer) if lab.by_hand => transfer.written,
+        _ => lab.packets,
+    };
+    match judged(lab, state, protocol).is_none_or(|reader| reader.has_all(parts)) {
         true => Ok(()),
         false => Err("a packet is missing, and the client will not send it again".into()),
     }

@@ -17,6 +17,7 @@ mod laws;
 mod lesson_tests;
 mod metrics;
 mod model;
+mod own_words;
 mod packet;
 mod questions;
 mod reader;

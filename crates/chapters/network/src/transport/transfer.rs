@@ -125,14 +125,18 @@ impl Step<'_, '_> {
                 self.book(Span::micros(self.lab.one_way().as_micros() / 2).into(), packet, true);
             }
             Action::Again { part } => {
-                self.cx.cancel_where(|_| true);
-                let (fresh, events) = Transfer::start(self.lab);
-                *self.state = fresh;
-                self.cx.record(|now| self.state.history.0.began = now);
-                events.into_iter().for_each(|(wait, event)| self.cx.after(wait, event));
+                self.start_again();
                 self.doom(Victim::Part(part));
             }
         }
+    }
+
+    pub fn start_again(&mut self) {
+        self.cx.cancel_where(|_| true);
+        let (fresh, events) = Transfer::start(self.lab);
+        *self.state = fresh;
+        self.cx.record(|now| self.state.history.0.began = now);
+        events.into_iter().for_each(|(wait, event)| self.cx.after(wait, event));
     }
 
     // The client.

@@ -87,7 +87,7 @@ pub const GRIDS: &[Grid] = &[Grid {
         text: "",
         source: NAT_RFC,
         holds: |knobs| {
-            let Transport { alice_nat, bob_nat, .. } = Transport::read(knobs);
+            let Transport { alice_nat, bob_nat, .. } = Transport::of(knobs);
             alice_nat.max(bob_nat) < Nat::Symmetric || alice_nat.min(bob_nat) < Nat::PortRestricted
         },
         differs: Some(

@@ -6,7 +6,7 @@ use super::super::packet::{NEW_SYN, Protocol};
 use super::super::receiver::Connection;
 use super::super::transfer::Transfer;
 use super::panel::Panel;
-use super::{colour, handshake, news, wire};
+use super::{Own, colour, handshake, news, wire};
 use kernel::Frame;
 use widgets::diagram::{
     Canvas, Colour, Fill, Icon, Rect, Size, Tile, glide, icon, label, spotlight,
@@ -20,11 +20,13 @@ pub fn draw(
     transfer: &Transfer,
     canvas: Canvas,
     shows_handshake: bool,
+    own: Option<&Own<'_>>,
 ) -> Tag {
     let (lab, all) =
         (frame.model, canvas.rect().inset(canvas.pick(10.0, 3.0), canvas.pick(8.0, 4.0)));
-    let panel =
-        |protocol, area| Panel::new(frame, transfer, canvas, protocol, area).draw(shows_handshake);
+    let panel = |protocol, area| {
+        Panel::new(frame, transfer, canvas, protocol, area, own).draw(shows_handshake)
+    };
     if !(lab.has_tcp() && lab.has_udp()) {
         return panel(if lab.has_tcp() { Protocol::Tcp } else { Protocol::Udp }, all);
     }
@@ -44,7 +46,7 @@ impl Panel<'_> {
             .start()
             .size(Size::Large)
             .bold();
-        let (text, tone) = news::headline(self.frame, self.transfer, self.protocol);
+        let (text, tone) = news::headline(self);
         let headline =
             label(corner.moved(self.client.x - corner.x, 15.0), text).start().bold().colour(tone);
         let headline = headline.caption().size(self.canvas.pick(Size::Large, Size::Normal));
@@ -92,7 +94,8 @@ impl Panel<'_> {
             _ => self.tile(part).fill(Fill::Outline),
         };
         let cell = self.cell(self.client, part);
-        let tick = if part <= sender.acknowledged && cell.width > 30.0 { " ✓" } else { "" };
+        let has_room = cell.width > 30.0 || self.own.is_some();
+        let tick = if part <= sender.acknowledged && has_room { " ✓" } else { "" };
         let number =
             label(cell.at(0.5, 0.0).moved(0.0, -9.0), format!("{}{tick}", lab.numbers().of(part)));
         tag!(g)
@@ -100,6 +103,7 @@ impl Panel<'_> {
             .maybe(is_tcp.then(|| number.note()))
             .maybe(is_tcp.then(|| self.buffered(part)).flatten())
             .child(self.delivered(part))
+            .maybe(self.own.map(|own| own.button(part, cell)))
     }
 
     /// A slot of the server's buffer, where the buffer reaches.

@@ -5,9 +5,12 @@ mod call;
 mod columns;
 mod handshake;
 mod news;
+mod own;
 mod panel;
 mod rounds;
 mod wire;
+
+pub(super) use own::Own;
 
 use super::guide::HANDSHAKE;
 use super::knobs::{Example, Transport};
@@ -41,7 +44,7 @@ impl View for Transport {
             }
             State::Transfer(transfer) => {
                 let shows_handshake = topic == HANDSHAKE || handshake::is_under_way(transfer);
-                columns::draw(frame, transfer, canvas, shows_handshake)
+                columns::draw(frame, transfer, canvas, shows_handshake, None)
             }
             State::AlternatingBit(protocol) => bit::draw(frame, protocol, canvas),
             State::Call(call) => call::draw(frame, call, canvas, scene),

@@ -1,20 +1,22 @@
 //! The words in the picture of a sentence or a game.
 
-use super::super::knobs::{Example, Transport};
+use super::super::knobs::Example;
 use super::super::packet::{NEW_SYN, OLD_SYN, Packet, Protocol};
 use super::super::receiver::Connection;
 use super::super::transfer::Transfer;
 use super::super::words::{Event, Fact};
-use kernel::{Booked, Frame, Span};
+use super::panel::Panel;
+use kernel::{Booked, Span};
 use lab_kit::measure::numbers;
 use widgets::diagram::Colour;
 
 const SENTENCE: [&str; 7] = ["Do", "not", "cut", "the", "red", "wire", "now"];
 
 /// What a part says: a word, or a position.
-pub fn content(lab: &Transport, part: u32) -> String {
-    match lab.example {
-        Example::Sentence => SENTENCE[(part as usize - 1) % SENTENCE.len()].to_owned(),
+pub fn content(panel: &Panel<'_>, part: u32) -> String {
+    match (panel.own, panel.frame.model.example) {
+        (Some(own), _) => own.words[part as usize - 1].to_owned(),
+        (_, Example::Sentence) => SENTENCE[(part as usize - 1) % SENTENCE.len()].to_owned(),
         _ => part.to_string(),
     }
 }
@@ -25,16 +27,16 @@ pub fn seconds(span: Span) -> String {
 }
 
 /// How a protocol stands.
-pub fn headline(
-    frame: &Frame<'_, Transport>,
-    transfer: &Transfer,
-    protocol: Protocol,
-) -> (String, Colour) {
+pub fn headline(panel: &Panel<'_>) -> (String, Colour) {
+    let Panel { frame, transfer, protocol, .. } = *panel;
+    if protocol == Protocol::Tcp && panel.own.is_some_and(|own| !own.is_sent) {
+        return ("A handshake, then acknowledged packets".to_owned(), Colour::Ink);
+    }
     let (lab, history) = (frame.model, &transfer.history.0);
     let (reader, track) =
         (&transfer.readers[protocol as usize], &history.tracks[protocol as usize]);
     if protocol == Protocol::Tcp
-        && let Some(trouble) = trouble(frame, transfer)
+        && let Some(trouble) = trouble(panel)
     {
         return trouble;
     }
@@ -54,7 +56,7 @@ pub fn headline(
         }
         Some(_) if missing > 0 => (format!("Goes on, with {missing} missing"), Colour::Lost),
         Some((expected, got)) => {
-            let [expected, got] = [expected, got].map(|part| content(lab, part));
+            let [expected, got] = [expected, got].map(|part| content(panel, part));
             (format!("“{got}” came before “{expected}”"), Colour::Lost)
         }
         None if reader.count == lab.packets => {
@@ -74,7 +76,8 @@ pub fn headline(
 }
 
 /// What holds TCP up, or has gone wrong.
-fn trouble(frame: &Frame<'_, Transport>, transfer: &Transfer) -> Option<(String, Colour)> {
+fn trouble(panel: &Panel<'_>) -> Option<(String, Colour)> {
+    let Panel { frame, transfer, .. } = *panel;
     let (lab, Transfer { sender, receiver, .. }) = (frame.model, transfer);
     let (reader, blocked, expired) =
         (&transfer.readers[0], receiver.blocked(), transfer.pace.0.expired);
@@ -84,7 +87,7 @@ fn trouble(frame: &Frame<'_, Transport>, transfer: &Transfer) -> Option<(String,
     let wait = |text: String| Some((text, Colour::Wait));
     if let Some((expected, got)) = reader.misread {
         let (number, [expected, got]) =
-            (lab.numbers().of(got), [expected, got].map(|part| content(lab, part)));
+            (lab.numbers().of(got), [expected, got].map(|part| content(panel, part)));
         return Some((
             format!("An old “{got}” is taken for “{expected}”: both have number {number}"),
             Colour::Lost,

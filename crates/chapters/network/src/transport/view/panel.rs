@@ -3,7 +3,7 @@
 use super::super::knobs::{Example, Transport};
 use super::super::packet::Protocol;
 use super::super::transfer::Transfer;
-use super::{colour, news};
+use super::{Own, colour, news};
 use kernel::Frame;
 use std::ops::RangeInclusive;
 use widgets::diagram::{Canvas, Rect, Size, Tile};
@@ -14,6 +14,7 @@ pub struct Panel<'a> {
     pub transfer: &'a Transfer,
     pub canvas: Canvas,
     pub protocol: Protocol,
+    pub own: Option<&'a Own<'a>>,
     /// The parts that have a column.
     pub shown: RangeInclusive<u32>,
     pub network: Rect,
@@ -30,6 +31,7 @@ impl<'a> Panel<'a> {
         canvas: Canvas,
         protocol: Protocol,
         area: Rect,
+        own: Option<&'a Own<'a>>,
     ) -> Panel<'a> {
         let (lab, is_tcp) = (frame.model, protocol == Protocol::Tcp);
         let count = lab.packets.min(match lab.example {
@@ -55,6 +57,7 @@ impl<'a> Panel<'a> {
             transfer,
             canvas,
             protocol,
+            own,
             shown: first..=first + count - 1,
             network,
             area,
@@ -68,13 +71,17 @@ impl<'a> Panel<'a> {
     pub fn cell(&self, row: Rect, part: u32) -> Rect {
         let (first, last) = (*self.shown.start(), *self.shown.end());
         let count = (last - first + 1).max(3) as usize;
-        row.column((part - first) as usize, count, self.canvas.pick(8.0, 2.0))
+        let gap = self.canvas.pick(8.0, 2.0);
+        match self.own {
+            Some(own) => own.cell(row, part, gap),
+            None => row.column((part - first) as usize, count, gap),
+        }
     }
 
     /// A part as a tile.
     pub fn tile(&self, part: u32) -> Tile {
         let size = self.canvas.pick(Size::Large, Size::Normal);
-        Tile::new(news::content(self.frame.model, part)).size(size).colour(colour(self.protocol))
+        Tile::new(news::content(self, part)).size(size).colour(colour(self.protocol))
     }
 
     /// The size of a name.

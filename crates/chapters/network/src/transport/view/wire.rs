@@ -73,7 +73,9 @@ fn past(panel: &Panel<'_>, part: u32) -> Option<Tag> {
         tag!(g)
             .child(cross(at, 13.0))
             .child(label(at.moved(0.0, 17.0), text).size(panel.small()).bold().colour(Colour::Lost))
-            .maybe((is_repaired && cell.width > 30.0).then_some(second_copy))
+            .maybe(
+                (is_repaired && (cell.width > 30.0 || panel.own.is_some())).then_some(second_copy),
+            )
             .maybe((is_repaired && is_alone).then(|| resent.bold().halo().colour(Colour::Ok))),
     )
 }
