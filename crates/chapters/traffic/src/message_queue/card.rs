@@ -52,6 +52,9 @@ lab_kit::presets! { MessageQueue::KNOBS;
     "late-delete", "Late deletes are refused",
         "work=6000&timeout=4000&interval=12000&keys=2&refuse-late=on&seed=1",
         "As in an SQS FIFO queue. Each payment is charged once, received three times, and becomes a dead letter.";
+    "publish", "Publish a message", "by-hand=on&seed=1",
+        "A queue keeps each payment until a worker has charged it. Press “Publish”, then “Receive” and \
+         “Acknowledge”.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -147,6 +150,7 @@ impl Lab for MessageQueue {
         ),
     };
     const KNOBS: &'static [Knob] = MessageQueue::KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] = &[
         ("order", &["none", "by key", "by queue partition", "total"]),
         (
@@ -162,6 +166,7 @@ impl Lab for MessageQueue {
     ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("By hand", &["publish"]),
         ("Crashes and timeouts", &["crash", "delete-first", "slow", "late-delete", "random-work"]),
         ("Failures", &["poison", "flaky"]),
         ("Order", &["no-order", "one-more"]),
@@ -178,7 +183,7 @@ impl Lab for MessageQueue {
     const FIRST_TRY: (&'static str, &'static str) =
         ("crash a busy worker", "Is its payment still charged, and only once?");
     const FIRST_TRY_AFTER: Option<&'static str> = Some("receives");
-    const USAGE: Usage = Usage::of(&["send "]);
+    const USAGE: Usage = super::by_hand::STEPS.with(Usage::of(&["receive|send ", "acknowledge"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const PRICES: &'static [(&'static str, &'static str)] = &[(
@@ -203,7 +208,7 @@ impl Lab for MessageQueue {
     const PICTURE: &'static str = "A worker has crashed, and the timeout of its message runs down";
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {
-        Ok(MessageQueue::read(knobs))
+        Ok(MessageQueue::of(knobs))
     }
 
     fn sabotage(&self, state: &State) -> Option<Action> {

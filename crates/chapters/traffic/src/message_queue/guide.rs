@@ -259,7 +259,7 @@ const fn deletes_last(under: &'static str) -> Shield {
 }
 
 pub(super) const PLAY: Play = Play {
-    preset: "crash",
+    preset: "publish",
     knob: "timeout",
     tested_by: &[
         (KEPT, &[Seen(AGAIN)]),
@@ -283,6 +283,6 @@ pub const GUIDE: Guide = Guide {
         deletes_last("mistake=no-dead-letters"),
         deletes_last("mistake=no-drain"),
     ],
-    paced: &["crash"],
+    paced: &["publish", "crash"],
     ..lesson::GUIDE
 };

@@ -92,10 +92,17 @@ kernel::knobs! {
         minor deadline: Span = 0, Linear(0, 5_000), "Deadline", "ms";
         /// The queue refuses a delete that comes after the timeout, as a FIFO queue of Amazon SQS does.
         minor refuse_late: bool = 0, Switch, "Refuse late deletes";
+        /// Nobody publishes but you, and the workers receive and acknowledge only at your press.
+        minor by_hand: bool = 0, Switch, "Your messages, by hand";
     }
 }
 
 impl MessageQueue {
+    /// The model of these knob values.
+    pub(super) fn of(knobs: &[i64]) -> MessageQueue {
+        MessageQueue::read(&lab_kit::steps::Second::completed(knobs, MessageQueue::KNOBS))
+    }
+
     /// The number of lanes at the start.
     pub(super) fn lanes(&self) -> usize {
         match self.order {

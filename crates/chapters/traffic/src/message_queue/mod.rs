@@ -2,6 +2,7 @@
 //!
 //! A producer sends payments, and workers charge them in a database. The queue is [`crate::delivery`].
 
+mod by_hand;
 mod card;
 mod formulas;
 mod guide;

@@ -43,12 +43,17 @@ impl Step<'_, '_> {
     /// Each idle worker receives a message, as long as the queue has one to deliver.
     pub fn deliver(&mut self) {
         for worker in 1..=self.knobs.workers {
-            if *self.worker(worker) == Worker::Idle
-                && let Some(receipt) = self.state.queue.receive()
-            {
-                self.start(worker, receipt);
+            if *self.worker(worker) == Worker::Idle {
+                self.receive(worker);
             }
         }
+    }
+
+    /// An idle worker asks the queue for a message. Returns what it gets.
+    pub fn receive(&mut self, worker: u8) -> Option<Message> {
+        let receipt = self.state.queue.receive()?;
+        self.start(worker, receipt);
+        Some(receipt.message)
     }
 
     fn start(&mut self, worker: u8, receipt: Receipt) {
