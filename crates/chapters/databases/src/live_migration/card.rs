@@ -12,7 +12,7 @@ use kernel::sweep::Length;
 use kernel::{Budget, Knob};
 use lab_kit::check::grid::{Axis, Claim, Grid};
 use lab_kit::check::{Coverage, Mean, Mistake, Small, Trial};
-use lab_kit::guide::{Guide, Scenario};
+use lab_kit::guide::{Guide, Scenario, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, Preset};
 
@@ -53,6 +53,9 @@ lab_kit::presets! { LiveMigration::KNOBS;
     "services", "Shared or own databases", "plan=services&writes=400&seed=1",
         "The same faults hit both designs. On Many runs, press “Measure my run from Play”. \
          Choose the availability of a chain.";
+    "step-by-step", "Move it yourself", "plan=by-hand&change-rate=0&rows=4&seed=1",
+        "A shop’s table must move to a new database, and no write may get lost. Change a row, or take the first of \
+         seven steps.";
 }
 
 const SMALL: Small = Small {
@@ -246,9 +249,13 @@ impl Lab for LiveMigration {
             ],
         ),
     ];
+    const ZEROS: &[(&str, &str)] = &[("change-rate", "writes only by hand")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("The migration", &["seven-steps", "by-hand", "trigger", "catch-up", "way-back"]),
+        (
+            "The migration",
+            &["step-by-step", "seven-steps", "by-hand", "trigger", "catch-up", "way-back"],
+        ),
         (
             "Mistakes",
             &[
@@ -272,6 +279,7 @@ impl Lab for LiveMigration {
     const SCENARIO: Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("change the row that is being copied", "Does the new database get the change?");
+    const USAGE: Usage = super::steps::USAGE;
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const SMALL: Option<Small> = Some(SMALL);
     const COVERAGE: Coverage = COVERAGE;

@@ -260,7 +260,7 @@ const LATE_COPY: Stop = Stop::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "seven-steps",
+    preset: "step-by-step",
     knob: "capture",
     tested_by: &[
         (COMPLETE, &[Seen(MOVED), Seen(KEPT), Seen(HELD)]),
@@ -301,6 +301,6 @@ pub const GUIDE: Guide = Guide {
             without: LATE_COPY,
         },
     ],
-    paced: &[],
+    paced: &["step-by-step"],
     ..lesson::GUIDE
 };

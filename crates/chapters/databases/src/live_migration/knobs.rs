@@ -61,8 +61,8 @@ kernel::knobs! {
         major capture: Capture = 0, Capture::RANGE, "Capture";
         /// The rule that is left out. Reading by id needs a trigger. The plan “seven steps” can show each mistake.
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
-        /// How many writes the clients send each second, on average.
-        major change_rate: u32 = 1, Linear(1, 20), "Change rate", "/s";
+        /// How many writes the clients send each second, on average. At 0, only you write.
+        major change_rate: u32 = 1, Linear(0, 20), "Change rate", "/s";
         /// How many changes of the stream the other database applies each second.
         major apply_rate: u32 = 2, Linear(1, 20), "Apply rate", "/s";
         /// How many writes the clients send in all. Under the plan “a database per service”, how many requests each
@@ -84,6 +84,13 @@ kernel::knobs! {
         minor services: u8 = 3, Linear(2, 6), "Services";
         /// The chance that a database is up, under the plan “a database per service”.
         minor availability: u32 = 90, Linear(50, 100), "Availability of a database", "%";
+    }
+}
+
+impl LiveMigration {
+    /// Whether the clients write only at a user's press.
+    pub(super) fn is_quiet(&self) -> bool {
+        self.change_rate == 0
     }
 }
 

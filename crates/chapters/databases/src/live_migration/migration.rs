@@ -126,7 +126,7 @@ impl Migration {
             is_old_removed: false,
             writes: Vec::new(),
             arrived: 0,
-            writes_left: lab.writes,
+            writes_left: if lab.is_quiet() { 0 } else { lab.writes },
             versions: vec![1; rows],
             reads: 0,
             cookie: None,

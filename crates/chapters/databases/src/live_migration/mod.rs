@@ -18,6 +18,7 @@ mod questions;
 mod rules;
 mod services;
 mod state;
+mod steps;
 mod stream;
 #[cfg(test)]
 mod tests;

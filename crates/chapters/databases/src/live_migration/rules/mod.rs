@@ -27,7 +27,8 @@ fn period(rate: u32) -> Span {
 
 /// The events that are booked at the start.
 pub fn first_events(lab: &LiveMigration, state: &Migration) -> Vec<(Span, Event)> {
-    let mut events = vec![(period(lab.change_rate), Event::Write)];
+    let mut events =
+        Vec::from_iter((!lab.is_quiet()).then(|| (period(lab.change_rate), Event::Write)));
     events.extend(steps::next(lab, state).map(|event| (steps::PAUSE, event)));
     if lab.backlog > 0 {
         events.push((period(lab.apply_rate), Event::Apply(Side::Old)));

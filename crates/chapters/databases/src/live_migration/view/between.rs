@@ -46,7 +46,7 @@ fn gap(sheet: &Sheet, row: u8) -> Tag {
             Fill::Solid,
         ));
     }
-    let dropped = sheet.facts().find_map(|fact| match fact {
+    let dropped = sheet.lasting_facts().find_map(|fact| match fact {
         Fact::Kept { carried, .. } if carried.row == row => Some(carried),
         _ => None,
     });

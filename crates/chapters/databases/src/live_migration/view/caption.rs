@@ -34,15 +34,14 @@ fn standing(sheet: &Sheet) -> Option<(Colour, String)> {
     if let Some((_, value)) = state.lost() {
         return Some((Colour::Lost, format!("Acknowledged, but missing: {value}")));
     }
-    let waited = sheet.facts().find_map(|fact| match fact {
+    let is_live = sheet.lab.is_quiet() || !sheet.frame.agenda.is_empty();
+    let waited = sheet.lasting_facts().find_map(|fact| match fact {
         Fact::Acknowledged { value, after } if after > Span::ZERO => {
             Some((value, after.as_secs_f64()))
         }
         _ => None,
     });
-    if let Some((value, seconds)) =
-        waited.filter(|_| sheet.topic.is_none() && !sheet.frame.agenda.is_empty())
-    {
+    if let Some((value, seconds)) = waited.filter(|_| sheet.topic.is_none() && is_live) {
         return Some((
             Colour::Soft,
             capital(&format!("{value} waited {} for its acknowledgement", stopwatch(seconds))),
@@ -56,6 +55,11 @@ fn standing(sheet: &Sheet) -> Option<(Colour, String)> {
     }
     let outcome = match state.table(Side::Old) == state.table(Side::New) {
         _ if state.is_old_removed => (Tone::Plain, "The end: only the new database is left"),
+        true if sheet.lab.is_quiet() => (Tone::Plain, "The tables are equal"),
+        false if sheet.lab.is_quiet() => match state.diverged().next() {
+            Some(_) => (Tone::Lost, "The tables differ"),
+            None => (Tone::Plain, "The new database still lacks rows"),
+        },
         true => (Tone::Plain, "No more writes: the tables are equal"),
         false => (Tone::Lost, "No more writes: the tables differ"),
     };

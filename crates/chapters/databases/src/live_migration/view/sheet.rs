@@ -5,7 +5,7 @@ use crate::live_migration::knobs::LiveMigration;
 use crate::live_migration::migration::Migration;
 use crate::live_migration::names::{ROWS, Value};
 use crate::live_migration::words::{Action, Event, Fact};
-use kernel::{Booked, Frame, Model};
+use kernel::{Booked, Frame, Model, Told};
 use lab_kit::view::Scene;
 use lab_kit::view::news::{self, Lasts};
 use lab_kit::view::pick::{Hear, press};
@@ -32,6 +32,16 @@ impl Sheet<'_> {
     /// What the latest step told.
     pub fn facts(&self) -> impl Iterator<Item = Fact> {
         news::facts(self.frame, Lasts::Steps(1)).rev().map(|told| told.fact)
+    }
+
+    /// The same. Where only the user writes, all since the latest press, so that its result stays in sight.
+    pub fn lasting_facts(&self) -> impl Iterator<Item = Fact> {
+        let recent = self.frame.recent;
+        let is_press =
+            |told: &&Told<Fact>| matches!(told.fact, Fact::Wrote { .. } | Fact::Began(_));
+        let press = self.lab.is_quiet().then(|| recent.iter().rfind(is_press)).flatten();
+        let first = press.map_or(self.frame.step, |told| told.step);
+        recent.range(recent.partition_point(|told| told.step < first)..).map(|told| told.fact)
     }
 
     pub fn booked(&self, event: Event) -> Option<&Booked<Event>> {

@@ -23,7 +23,12 @@ pub fn draw(sheet: &Sheet) -> Tag {
             face,
         ))
     };
-    let touched = sheet.facts().filter_map(|fact| match fact {
+    // Where only the user writes, the rings stay on the user's row.
+    let own = sheet.lasting_facts().find_map(|fact| match fact {
+        Fact::Wrote { value, .. } if sheet.lab.is_quiet() => Some(value.row),
+        _ => None,
+    });
+    let touched = sheet.lasting_facts().filter_map(|fact| match fact {
         Fact::Wrote { side, value, .. } | Fact::Stored { side, value, .. } => {
             Some((side, value.row))
         }
@@ -31,6 +36,7 @@ pub fn draw(sheet: &Sheet) -> Tag {
         Fact::Read { side, .. } => Some((side, 0)),
         _ => None,
     });
+    let touched = touched.filter(|(_, row)| own.is_none_or(|own| own == *row));
     let ring = |(side, row)| spotlight(sheet.layout.row(side, row).inset(3.0, 3.0), Colour::Ink);
     tag!(g)
         .children(Side::BOTH.map(|side| head(sheet, side)))
