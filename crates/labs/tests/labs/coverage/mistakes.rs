@@ -6,6 +6,7 @@ use kernel::{Kind, Verdict};
 use lab_kit::check::findings::{Answer, End};
 use lab_kit::check::scope::{mistakes, read_limits};
 use lab_kit::check::{Mistake, words};
+use lab_kit::steps::Second;
 use lab_kit::{Entry, Preset};
 
 tests! {
@@ -47,7 +48,7 @@ fn every_mistake_is_caught_and_its_fix_removes_the_counterexample(
 fn every_preset_with_a_mistake_or_a_broken_law_fails_its_search(
     entry: &'static Entry,
 ) -> Vec<Result<(), String>> {
-    let presets = entry.presets.iter().filter(|_| entry.card.check.is_some());
+    let presets = Second::other_presets(entry).filter(|_| entry.card.check.is_some());
     let failure = |it: &Preset| Some((it.key, catch_preset(entry, it).err()?));
     unexcused(entry, &presets.filter_map(failure).collect::<Vec<_>>(), UNCAUGHT_PRESETS)
 }
