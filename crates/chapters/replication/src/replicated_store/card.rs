@@ -8,6 +8,7 @@ use super::model::{Repair, ReplicatedStore, State};
 use super::published::{FORMULAS, GRIDS};
 use super::version::Conflicts;
 use super::words::Action;
+use crate::by_hand::with_switch;
 use kernel::Knob;
 use lab_kit::check::grid::Grid;
 use lab_kit::check::{Printed, Small, Trial};
@@ -15,9 +16,14 @@ use lab_kit::guide::{Guide, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
-lab_kit::presets! { ReplicatedStore::KNOBS;
+const KNOBS: &[Knob] = &with_switch::<{ ReplicatedStore::KNOBS.len() + 1 }>(
+    ReplicatedStore::KNOBS,
+    "Only you send requests, which put and get one number instead of a cart.",
+);
+
+lab_kit::presets! { KNOBS;
     "quorums", "Majority quorums", "seed=1",
-        "Each write adds an item and waits for two replicas. Each read asks two, so one of them has that item.";
+        "Each write adds an item, shown as a letter, to a shopping cart and waits for two replicas. Each read asks two, so one of them has that item.";
     "cart", "The cart", "r=3&w=1&repair=background&rounds=0&seed=1&cues=Swrite%201_2.im6Scrash%201_Swrite%202_.668Scrash%202_.4moSwrite%203_1.7psSrestart%201_Srestart%202_Sread%201_4.t73Smerge%201",
         "One write adds item T at s2, and another adds M at s3. A read finds both carts, and the client merges them.";
     "last-wins", "The last write wins", "r=3&w=1&conflicts=last-write-wins&repair=background&rounds=0&seed=1&cues=Swrite%201_2.im6Scrash%201_Swrite%202_.668Scrash%202_.4moSwrite%203_1.7psSrestart%201_Srestart%202",
@@ -34,6 +40,8 @@ lab_kit::presets! { ReplicatedStore::KNOBS;
         "Writes travel four times as fast as other messages. Bailis et al. found 94 % of reads fresh.";
     "slow-writes", "Stale reads: slow writes", "r=1&w=1&repair=none&coordinator=client&write-latency=200&long-tail=on&seed=1",
         "Writes take ten times as long as other messages. Bailis et al. found 41 % of reads fresh.";
+    "put-get", "Put and get", "repair=none&by-hand=on&seed=1",
+        "Each replica keeps a copy of x. Put a value, then get it, and see which replicas take part.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -86,7 +94,8 @@ impl Lab for ReplicatedStore {
             "In any order of messages, is every read fresh and every acknowledged write kept?",
         ),
     };
-    const KNOBS: &'static [Knob] = ReplicatedStore::KNOBS;
+    const KNOBS: &'static [Knob] = KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] = &[
         ("conflicts", &["vector clocks", "last write wins"]),
         ("repair", &["none", "read repair", "anti-entropy", "both"]),
@@ -98,7 +107,7 @@ impl Lab for ReplicatedStore {
     const ZEROS: &[(&str, &str)] = &[("rounds", "requests only by hand")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Quorums", &["quorums", "goes-back", "fast-writes", "slow-writes"]),
+        ("Quorums", &["put-get", "quorums", "goes-back", "fast-writes", "slow-writes"]),
         ("Partitions and crashes", &["available", "consistent", "hints"]),
         ("Conflicts", &["cart", "last-wins"]),
     ];
@@ -123,7 +132,7 @@ impl Lab for ReplicatedStore {
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("partition one replica", "Which side still answers?");
-    const USAGE: Usage = Usage::of(&["write ", "read "]);
+    const USAGE: Usage = super::register::STEPS.with(Usage::of(&["get"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = FORMULAS;
@@ -165,6 +174,10 @@ impl Lab for ReplicatedStore {
     fn summary(&self, state: &State) -> String {
         let copies: Vec<_> =
             self.replicas().map(|at| format!("{at} has {}", state.copy(at))).collect();
-        format!("Replica {}. The client has read {}.", copies.join(", "), state.read)
+        format!(
+            "Each letter is an item in a cart. Replica {}. The client has read {}.",
+            copies.join(", "),
+            state.read
+        )
     }
 }

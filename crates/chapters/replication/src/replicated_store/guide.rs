@@ -226,7 +226,7 @@ pub const SCENARIO: Scenario = Scenario::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "quorums",
+    preset: "put-get",
     knob: "r",
     tested_by: &[
         (FRESH, &[Seen("A read returns a write")]),
@@ -254,6 +254,15 @@ pub const GUIDE: Guide = Guide {
         offer: "Use both sides",
         without: BOTH_SIDES,
     }],
-    paced: &["quorums", "cart", "last-wins", "available", "consistent", "hints", "goes-back"],
+    paced: &[
+        "put-get",
+        "quorums",
+        "cart",
+        "last-wins",
+        "available",
+        "consistent",
+        "hints",
+        "goes-back",
+    ],
     ..lesson::GUIDE
 };

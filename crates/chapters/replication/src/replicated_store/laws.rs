@@ -11,6 +11,7 @@ pub const KEPT: &str = "No acknowledged write is lost";
 pub const READABLE: &str = "No read is refused";
 pub const WRITABLE: &str = "No write is refused";
 pub const EQUAL: &str = "All replicas end up equal";
+pub const RETURNED: &str = "A read returns a write";
 pub const SIBLINGS: &str = "A read returns conflicting versions";
 pub const REPAIRED: &str = "A replica is repaired";
 pub const HANDED: &str = "A hint is handed off";
@@ -38,7 +39,7 @@ pub const LAWS: &[Law<ReplicatedStore>] = &[
             None => Ok(()),
         }
     }),
-    Law::sometimes("A read returns a write", |_, state: &State, _| seen(!state.read.0.is_empty())),
+    Law::sometimes(RETURNED, |_, state: &State, _| seen(!state.read.0.is_empty())),
     Law::sometimes(
         "A replica lacks an acknowledged write",
         |store: &ReplicatedStore, state: &State, _| {

@@ -12,6 +12,7 @@ mod lesson_tests;
 pub mod model;
 mod published;
 mod questions;
+mod register;
 mod rules;
 #[cfg(test)]
 mod scenarios;

@@ -124,15 +124,15 @@ pub fn draw(frame: &Frame<'_, ReplicatedStore>, canvas: Canvas, area: Rect) -> T
     };
     let (verdict, colour) = verdict(frame, &all, is_forked);
     let title = match frame.model.conflicts {
-        Conflicts::VectorClocks => "Versions, with their [vector clocks]",
-        Conflicts::LastWriteWins => "Versions, with their [timestamps]",
+        Conflicts::VectorClocks => "Carts: items and [vector clock]",
+        Conflicts::LastWriteWins => "Carts: items and [timestamp]",
     };
     let heading = area.at(0.0, 0.0).moved(4.0, 14.0);
     let verdict =
         label(heading.moved(area.width - 8.0, 0.0), verdict).caption().end().bold().colour(colour);
     tag!(g, class: "history")
         .child(Rect { height: 0.1, ..area }.draw("hairline", 0.0))
-        .child(label(heading, canvas.pick(title, "Versions")).start().bold())
+        .child(label(heading, canvas.pick(title, "Carts")).start().bold())
         .child(verdict.size(if canvas.is_wide && area.height > 150.0 {
             Size::Large
         } else {

@@ -16,8 +16,8 @@ use widgets::diagram::{Canvas, Colour, Fill, Icon, Rect, Size, Tile, arrow, icon
 use widgets::{legend::Sign, tag, tag::Tag, way::Way};
 use yew::Html;
 
-const WRITE: Colour = Colour::Owner(0);
-const READ: Colour = Colour::Owner(2);
+pub(super) const WRITE: Colour = Colour::Owner(0);
+pub(super) const READ: Colour = Colour::Owner(2);
 
 impl View for ReplicatedStore {
     const SIGNS: &'static [Sign] = &[Sign { meaning: "repair or handoff is due", ..signs::TIMER }];
