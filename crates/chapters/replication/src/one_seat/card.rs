@@ -6,14 +6,20 @@ use super::lesson;
 use super::model::State;
 use super::rules::{Guard, Lock, OneSeat};
 use super::words::Action;
+use crate::by_hand::with_switch;
 use kernel::Knob;
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
-use lab_kit::guide::Guide;
+use lab_kit::guide::{Guide, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
-lab_kit::presets! { OneSeat::KNOBS;
+const KNOBS: &[Knob] = &with_switch::<{ OneSeat::KNOBS.len() + 1 }>(
+    OneSeat::KNOBS,
+    "A buyer comes only when you send it, for the seat that you choose.",
+);
+
+lab_kit::presets! { KNOBS;
     "key", "A key with a TTL", "seats=18&seed=1",
         "Two buyers want the same seats. A lock in Redis lets one buyer pay at a time.";
     "paused", "A pause of a minute", "seats=1&seed=1&cues=Sstall",
@@ -39,6 +45,8 @@ lab_kit::presets! { OneSeat::KNOBS;
         "Four buyers want different seats, but share one lock. Five minutes a payment make 12 seats an hour.";
     "checked", "A conditional write", "guard=only-if-free&seats=18&seed=1",
         "A lock in Redis lets one buyer pay at a time. The database sells a seat only if it is still free.";
+    "buy", "Buy a seat", "pause=20&by-hand=on&seed=1",
+        "A buyer locks a seat in Redis while it pays. Let A buy a seat, or let both buyers try for the same one.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -118,7 +126,8 @@ impl Lab for OneSeat {
         sabotage: "Pauses the buyer who holds the lock, during its payment",
         check: Some("Can any order of requests, pauses and expiries sell one seat twice?"),
     };
-    const KNOBS: &'static [Knob] = OneSeat::KNOBS;
+    const KNOBS: &'static [Knob] = KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] = &[
         ("lock", &["none", "row lock", "status column", "key in Redis", "Redlock"]),
         (
@@ -143,7 +152,7 @@ impl Lab for OneSeat {
         &[("gap", "all buyers arrive at once"), ("cron", "expiry is checked on reading")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("One Redis server", &["checked", "key", "paused", "tokens"]),
+        ("One Redis server", &["buy", "checked", "key", "paused", "tokens"]),
         ("Locks in the database", &["row", "cron", "crosswise", "stadium"]),
         ("Redlock", &["jump", "before", "after", "race"]),
     ];
@@ -161,6 +170,7 @@ impl Lab for OneSeat {
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("pause the buyer with the lock", "Is the seat still sold only once?");
+    const USAGE: Usage = super::sale::STEPS.with(Usage::of(&[]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = super::measures::FORMULAS;

@@ -207,10 +207,10 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "checked",
+    preset: "buy",
     knob: "guard",
     tested_by: &[
-        (ONCE, &[Counted("sold", 1)]),
+        (ONCE, &[Counted("sold", 1), Marked("is sold to")]),
         (OWN, &[Seen(TWO), Marked("expires at")]),
         (ENDS, &[Marked("crashes"), Marked("expires at")]),
     ],
@@ -248,6 +248,7 @@ pub(super) const GUIDE: Guide = Guide {
         shield("", "No second buyer got the lock and read this seat during the pause."),
     ],
     paced: &[
+        "buy",
         "paused",
         "tokens",
         "row",

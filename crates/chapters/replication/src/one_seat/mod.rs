@@ -17,6 +17,7 @@ mod measures;
 pub mod model;
 mod questions;
 pub mod rules;
+mod sale;
 #[cfg(test)]
 mod scenarios;
 #[cfg(feature = "view")]

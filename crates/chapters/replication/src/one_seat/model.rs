@@ -117,12 +117,7 @@ impl OneSeat {
         }
         let mut next = self.after(buyer.phase, buyer.yes, buyer.is_late);
         match buyer.phase {
-            Phase::Idle => {
-                let seats = self.choose(state, who);
-                let Some(&seat) = seats.first() else { return cx.tell(Fact::Leaves { who }) };
-                state.buyer(who).seats = seats;
-                cx.tell(Fact::Wants { who, seat });
-            }
+            Phase::Idle => return self.want(state, who, self.choose(state, who), cx),
             Phase::Locking if next == Phase::Reading => {
                 cx.tell(Fact::Holds { who, seat: buyer.seats[usize::from(buyer.nth)] });
                 if !self.is_last_lock(buyer) {
@@ -139,6 +134,14 @@ impl OneSeat {
             _ => {}
         }
         self.begin(state, who, next, cx);
+    }
+
+    /// An idle buyer begins to buy these seats. Without any it leaves.
+    pub(super) fn want(&self, state: &mut State, who: Who, seats: Vec<u8>, cx: &mut Cx) {
+        let Some(&seat) = seats.first() else { return cx.tell(Fact::Leaves { who }) };
+        state.buyer(who).seats = seats;
+        cx.tell(Fact::Wants { who, seat });
+        self.begin(state, who, self.after(Phase::Idle, 0, false), cx);
     }
 
     /// A buyer begins a phase.

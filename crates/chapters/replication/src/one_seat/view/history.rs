@@ -2,7 +2,7 @@
 
 use crate::one_seat::rules::{Lock, Mistake, OneSeat};
 use crate::one_seat::words::{Event, Fact, Who};
-use kernel::Frame;
+use kernel::{Frame, Time};
 
 /// What lasts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,6 +32,8 @@ pub struct Bar {
 pub enum Act {
     Refused,
     Read,
+    /// A read of a seat that is sold.
+    Taken,
     Sold,
     Resold,
     Rejected,
@@ -70,10 +72,17 @@ pub struct History {
 
 impl History {
     pub fn of(frame: &Frame<'_, OneSeat>) -> History {
+        History::since(frame, None)
+    }
+
+    /// The history from one of the frame's facts on, with the time counted from that fact.
+    pub fn since(frame: &Frame<'_, OneSeat>, first: Option<usize>) -> History {
         let model = frame.model;
-        let mut history = History { now: frame.now.as_secs_f64(), ..History::default() };
-        for told in frame.recent {
-            history.read(model, &told.fact, told.at.as_secs_f64());
+        let zero = first.map_or(Time::ZERO, |nth| frame.recent[nth].at);
+        let seconds = |at: Time| at.since(zero).as_secs_f64();
+        let mut history = History { now: seconds(frame.now), ..History::default() };
+        for told in frame.recent.iter().skip(first.unwrap_or(0)) {
+            history.read(model, &told.fact, seconds(told.at));
         }
         for booked in frame.agenda.iter() {
             let (who, nth) = match booked.event {
@@ -86,7 +95,7 @@ impl History {
                 _ => continue,
             };
             if let Some(who) = who {
-                history.ends[usize::from(who.0)][nth] = Some(booked.due.as_secs_f64());
+                history.ends[usize::from(who.0)][nth] = Some(seconds(booked.due));
             }
         }
         let has_pause = history.bars.iter().any(|bar| bar.kind == Kind::Pause);
@@ -129,7 +138,7 @@ impl History {
                 self.begin(who, Kind::Payment, at);
             }
             Fact::Paid { who } => self.end(who, Kind::Payment, at),
-            Fact::Taken { who, .. } => self.leave(who, None, at),
+            Fact::Taken { who, .. } => self.leave(who, Some(Act::Taken), at),
             Fact::Sold { who, .. } => self.leave(who, Some(Act::Sold), at),
             Fact::Resold { who, .. } => self.leave(who, Some(Act::Resold), at),
             Fact::Rejected { who } => self.leave(who, Some(Act::Rejected), at),

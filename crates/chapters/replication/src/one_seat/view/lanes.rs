@@ -18,11 +18,11 @@ pub fn axis(layout: &Layout, history: &History) -> TimeAxis {
 
 pub fn draw(layout: &Layout, history: &History, axis: &TimeAxis) -> Tag {
     let start = history.now - history.past;
-    let step = [5.0, 10.0, 30.0, 60.0, 120.0].into_iter().find(|it| history.past / it <= 6.0);
+    let step = [1.0, 5.0, 10.0, 30.0, 60.0, 120.0].into_iter().find(|it| history.past / it <= 6.0);
     let step = step.unwrap_or(300.0);
     let bars = history.bars.iter().filter(|bar| bar.end.is_none_or(|end| end > start));
     let marks: Vec<_> = history.marks.iter().filter(|mark| mark.at >= start).collect();
-    let is_write = |it: &&&Mark| !matches!(it.act, Act::Read | Act::Refused);
+    let is_write = |it: &&&Mark| !matches!(it.act, Act::Read | Act::Taken | Act::Refused);
     let one = |(nth, it): (usize, &&Mark)| {
         let halfway = |other: &&Mark| (axis.x(it.at) + axis.x(other.at)) / 2.0;
         let left = marks[..nth].iter().rfind(is_write).map_or(layout.lanes.x - 12.0, halfway);
@@ -111,20 +111,25 @@ fn bar(layout: &Layout, history: &History, axis: &TimeAxis, bar: &Bar) -> Tag {
 /// A refusal, a read, or a write with what became of it. Its words stay within a room between other writes.
 fn mark(layout: &Layout, axis: &TimeAxis, mark: &Mark, room: Range<f64>, is_clear: bool) -> Tag {
     let Mark { who, act, at, token } = *mark;
-    let (x, is_wide) = (axis.x(at), layout.canvas.is_wide);
+    let x = axis.x(at);
+    let has_room = layout.canvas.is_wide || axis.x(at + 1.0) - x > 30.0;
     let from = Place::new(x, track(layout, who, 1).y);
     let down = |depth: f64| arrow(Way::straight(from, Place::new(x, layout.database.y + depth)));
     let (sign, colour, fill) = match act {
         Act::Refused => {
             let middle = Place::new(x, track(layout, who, 0).centre().y);
             let words = label(middle.moved(3.0, 17.0), "refused").start().note().halo();
-            let has_words = is_wide && layout.buyers <= 3 && axis.x(at + 4.0) - x > 50.0;
+            let has_words = layout.buyers <= 3 && axis.x(at + 4.0) - x > 50.0;
             return tag!(g).child(cross(middle, 10.0)).maybe(has_words.then_some(words));
         }
-        Act::Read => {
-            let words =
-                label(Place::new(x + 8.0, layout.database.y + 20.0), "read: free").note().end();
-            let has_words = is_wide && is_clear && room.end - x > 26.0;
+        Act::Read | Act::Taken => {
+            let text = if act == Act::Read { "read: free" } else { "read: taken" };
+            let words = |by| label(Place::new(x + by, layout.database.y + 20.0), text).note();
+            // Near the start of the axis, the database's name stands to the left.
+            let is_early = x < layout.lanes.x + 70.0;
+            let words = if is_early { words(-4.0).start() } else { words(8.0).end() };
+            let has_words =
+                has_room && is_clear && room.end - x > if is_early { 70.0 } else { 26.0 };
             let line = down(10.0).colour(colour_of(who)).dashed();
             return tag!(g).child(line).maybe(has_words.then_some(words));
         }

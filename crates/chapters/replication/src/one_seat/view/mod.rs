@@ -3,6 +3,7 @@
 mod history;
 mod lanes;
 mod recorded;
+pub(super) mod sale;
 mod seats;
 
 use super::model::{Buyer, State};

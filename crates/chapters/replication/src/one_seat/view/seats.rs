@@ -60,7 +60,7 @@ pub fn database(frame: &Frame<'_, OneSeat>, layout: &Layout) -> Tag {
         .child(tag!(g, transform: moved(0.0, -up)).child(text))
 }
 
-fn check(model: &OneSeat) -> &'static str {
+pub fn check(model: &OneSeat) -> &'static str {
     match model.guard {
         Guard::Free => "sells a seat only if it is free",
         Guard::Writes if model.has_tokens() => "checks tokens on writes",
@@ -100,7 +100,7 @@ fn verdict(frame: &Frame<'_, OneSeat>) -> (String, Colour) {
 }
 
 /// The buyer who has a seat's lock on a majority of the lock servers, and whether that lock has expired.
-fn holder(model: &OneSeat, state: &State, seat: u8) -> Option<(Who, bool)> {
+pub fn holder(model: &OneSeat, state: &State, seat: u8) -> Option<(Who, bool)> {
     let locks = || state.locks.iter().filter(|held| held.key == model.key(seat));
     let count = |who: Who| locks().filter(|held| held.who == who).count();
     let held = locks().find(|held| count(held.who) >= model.majority().into())?;
