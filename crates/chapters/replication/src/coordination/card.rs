@@ -5,14 +5,20 @@ use super::laws::{AGREED, FENCED, FORMULAS, LED, LISTED, NEXT, NO_HERD, REJECTED
 use super::lesson;
 use super::model::{Coordination, State};
 use super::words::Action;
+use crate::by_hand::with_switch;
 use kernel::Knob;
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
-use lab_kit::guide::Guide;
+use lab_kit::guide::{Guide, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
-lab_kit::presets! { Coordination::KNOBS;
+const KNOBS: &[Knob] = &with_switch::<{ Coordination::KNOBS.len() + 1 }>(
+    Coordination::KNOBS,
+    "The cluster starts empty, and a broker joins only when you add it.",
+);
+
+lab_kit::presets! { KNOBS;
     "line", "Next in line", "crash-after=10&back-after=4&durable=on&seed=1",
         "Each controller crashes after ten seconds. The next number takes over, and the crashed broker rejoins at the end.";
     "members", "Group membership", "partitions=0&durable=on&seed=1",
@@ -31,6 +37,8 @@ lab_kit::presets! { Coordination::KNOBS;
     "forgetful", "The epoch is forgotten", "brokers=2&pause=20&seed=1",
         "The controller pauses, and broker 2 replaces it. Broker 2 crashes and forgets the new epoch. After its restart it obeys the old controller.",
         &[(11, 5_000_000, "pause 1"), (16, 15_000_000, "crash 2"), (18, 24_950_000, "restart 2")];
+    "join", "Add brokers by hand", "partitions=0&durable=on&by-hand=on&seed=1",
+        "Add a few brokers. Each is a server that creates a numbered entry in ZooKeeper, a znode. The lowest number leads, as the controller.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -71,7 +79,8 @@ impl Lab for Coordination {
             "After any crash, pause or lost response, do all brokers end up following one controller?",
         ),
     };
-    const KNOBS: &'static [Knob] = Coordination::KNOBS;
+    const KNOBS: &'static [Knob] = KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] = &[("watch", &["the one just ahead", "the first in line"])];
     const ZEROS: &[(&str, &str)] =
         &[("crash-after", "no automatic crashes"), ("back-after", "no automatic restart")];
@@ -91,6 +100,7 @@ impl Lab for Coordination {
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("pause the controller", "Which broker takes over?");
+    const USAGE: Usage = super::joining::STEPS.with(Usage::of(&["join"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = FORMULAS;

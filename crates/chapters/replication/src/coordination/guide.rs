@@ -184,7 +184,7 @@ pub const SCENARIO: Scenario =
     Scenario::new("brokers partitions pause crash-after back-after", &[Work::Seen(NEXT)]);
 
 pub(super) const PLAY: Play = Play {
-    preset: "line",
+    preset: "join",
     knob: "watch",
     tested_by: &[(FENCED, &[Seen(NEXT), Seen(TWO), Seen(REJECTED)]), (NO_HERD, &[Seen(NEXT)])],
 };
@@ -208,6 +208,6 @@ pub const GUIDE: Guide = Guide {
             "No command of the paused controller reached a broker that followed a newer one.",
         ),
     ],
-    paced: &["members", "herd", "leaders", "paused", "lost", "forgetful"],
+    paced: &["join", "members", "herd", "leaders", "paused", "lost", "forgetful"],
     ..lesson::GUIDE
 };

@@ -9,6 +9,7 @@
 mod card;
 mod coverage;
 mod guide;
+mod joining;
 mod laws;
 #[cfg(test)]
 mod lesson_tests;

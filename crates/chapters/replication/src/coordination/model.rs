@@ -240,7 +240,7 @@ impl Coordination {
 }
 
 impl Broker {
-    fn may_restart(&self) -> bool {
+    pub(super) fn may_restart(&self) -> bool {
         self.standing == Standing::Down && self.session != Session::Open
     }
 }

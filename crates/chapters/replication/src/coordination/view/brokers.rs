@@ -200,7 +200,7 @@ fn blocked(state: &State) -> Option<u32> {
 }
 
 /// A sentence at the foot of the picture.
-fn verdict(layout: &Layout, text: String, colour: Colour) -> Label {
+pub fn verdict(layout: &Layout, text: String, colour: Colour) -> Label {
     let top = layout.brokers.at(0.5, 0.0);
     let at = top.moved(0.0, layout.canvas.height - 16.0 - top.y);
     label(at, text)

@@ -120,7 +120,7 @@ fn node(layout: &Layout, entry: &Entry, is_first: bool, rect: Rect) -> Tag {
     let (owner, short) = (format!("broker {broker}"), format!("B{broker}"));
     let notes: &[&str] = if is_deleted { &[&note, "gone"] } else { &[&note, &owner, &short] };
     let size = if rect.width > 70.0 { Size::Large } else { Size::Normal };
-    let tile = Tile::new(format!("{}#{number}", if rect.width > 115.0 { "node " } else { "" }))
+    let tile = Tile::new(format!("{}#{number}", if rect.width > 115.0 { "znode " } else { "" }))
         .note(fitting(notes, Size::Small, rect.width));
     let corner = rect.at(1.0, 0.0).moved(-2.0, 2.0);
     tag!(g)

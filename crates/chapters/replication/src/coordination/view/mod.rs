@@ -1,6 +1,7 @@
 //! ZooKeeper at the top, with the line of nodes and the sessions. Each broker stands below its session.
 
 mod brokers;
+pub(super) mod joining;
 mod keeper;
 pub(super) mod observed;
 
@@ -46,10 +47,7 @@ impl View for Coordination {
         let mut shown = Shown::of(frame);
         shown.nodes[usize::from(KEEPER)].status.1 = "the tree of names".to_owned();
         for message in &mut shown.messages {
-            // The name n-1 would read as a subtraction.
-            if let Some(rest) = message.text.strip_prefix("n-") {
-                message.text = ["#", rest].concat();
-            }
+            plain_numbers(&mut message.text);
             message.is_quiet =
                 detail < Detail::All && matches!(&*message.text, "members" | "set leaders");
             if detail < Detail::Epochs && message.text.starts_with("epoch") {
@@ -72,6 +70,13 @@ impl View for Coordination {
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&super::real::REAL)
+    }
+}
+
+/// The name n-1 would read as a subtraction.
+fn plain_numbers(text: &mut String) {
+    if let Some(rest) = text.strip_prefix("n-") {
+        *text = ["#", rest].concat();
     }
 }
 
