@@ -40,6 +40,9 @@ lab_kit::presets! { RetryStorm::KNOBS;
         "load=0&retries=1&timeout=1500&pause=2000&pause-at=0&work=500&reserve=1&failures=2&seed=1&\
          cues=Spause_Srequest_Srequest_Srequest",
         "Three requests meet a slow server that is paused. Follow each attempt, and send more requests.";
+    "send", "Send a request",
+        "load=0&retries=2&timeout=1500&pause=1800&pause-at=0&work=500&reserve=1&failures=2&seed=1",
+        "The server needs 0.5 s for a request. A client waits 1.5 s for the response, and then retries. Send a request.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -159,7 +162,7 @@ impl Lab for RetryStorm {
         &[("load", "requests only by hand"), ("pause-at", "pauses only by hand")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Storms", &["storm", "recovers", "layers"]),
+        ("Storms", &["send", "storm", "recovers", "layers"]),
         ("Fixes at 70 % load", &["back-off", "budget", "deadline", "short-queue", "breaker"]),
         ("A closer look", &["by-hand", "one-queue"]),
     ];
@@ -174,7 +177,7 @@ impl Lab for RetryStorm {
     const SCENARIO: Scenario = SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("pause the server now", "Does the server catch up afterwards?");
-    const USAGE: Usage = Usage::of(&["request"]);
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["request", "series"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const SMALL: Option<Small> = Some(Small {

@@ -276,7 +276,7 @@ const SHIELDS: &[Shield] = &[
 ];
 
 pub(super) const PLAY: Play = Play {
-    preset: "budget",
+    preset: "send",
     knob: "cure",
     tested_by: &[
         (AWAITED, &[Seen(SAVED), Seen(STOPPED)]),
@@ -294,6 +294,6 @@ pub const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
-    paced: &["by-hand"],
+    paced: &["by-hand", "send"],
     ..lesson::GUIDE
 };

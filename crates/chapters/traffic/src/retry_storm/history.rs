@@ -1,6 +1,7 @@
 //! Counts for the figures and the chart. They cover the whole run and its latest seconds, in constant memory.
 
 use super::knobs::LAYERS;
+use super::round::Round;
 use super::words::Fact;
 use crate::latencies::Latencies;
 use kernel::{Span, Time};
@@ -66,6 +67,8 @@ pub struct History {
     pub flushed: Option<Time>,
     /// Of the answered requests, from the first try.
     pub latencies: Latencies,
+    /// Kept only without a load.
+    pub(super) round: Round,
     /// A ring of seconds, each with its number.
     seconds: Vec<(u64, Counts)>,
 }

@@ -14,10 +14,12 @@ mod lesson_tests;
 mod model;
 mod observer;
 mod questions;
+mod round;
 mod rules;
 #[cfg(test)]
 mod scenarios;
 mod state;
+mod steps;
 #[cfg(any(test, feature = "view"))]
 mod study;
 #[cfg(feature = "view")]

@@ -1,9 +1,11 @@
 //! The rules as a model: what starts them, and what is read off their state.
 
+use super::history::History;
 use super::knobs::RetryStorm;
+use super::round::REQUESTS_KEPT;
 use super::rules::GAPS;
 use super::state::{Guard, State};
-use super::words::{Action, BUDGETS, Event, Fact};
+use super::words::{Action, BUDGETS, Event, Fact, SERIES};
 use crate::latencies::{FIGURES, OF_ANSWERED};
 use crate::retries::{Breaker, RetryBudget};
 use kernel::{Allowance, Cx, Figure, Fold, Law, Metric, Model, Search, Span, Until};
@@ -76,19 +78,33 @@ impl Model for RetryStorm {
             Event::Done => self.finish(state, cx),
             Event::Pause => self.stop(state, cx),
             Event::Resume => self.resume(state, cx),
+            Event::Ask => self.ask(state, cx),
         }
+        self.follow_round(state, cx);
     }
 
     fn actions(&self, _: &State, out: &mut Vec<Action>) {
         out.extend([Action::Pause, Action::Request, Action::Flush]);
     }
 
+    fn by_hand(&self, _: &State, out: &mut Vec<Action>) {
+        // With layers, one request alone becomes hundreds of attempts.
+        out.extend((self.layers == 1).then_some(Action::Series));
+    }
+
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
+        self.plan_round(state, &action, cx);
         match action {
             Action::Pause => self.stop(state, cx),
             Action::Request => self.ask(state, cx),
             Action::Flush => self.flush(state, cx),
+            Action::Series => {
+                self.ask(state, cx);
+                // The series needs half of the server's capacity.
+                (1..SERIES).for_each(|nth| cx.after(self.work * u64::from(2 * nth), Event::Ask));
+            }
         }
+        self.follow_round(state, cx);
     }
 
     fn calm(&self, state: &State) -> bool {
@@ -113,5 +129,37 @@ impl Model for RetryStorm {
         figures.extend(latencies);
         figures.push(Figure { key: "tail", label: "p99 ÷ mean", value: tail, unit: "" });
         figures
+    }
+}
+
+/// The record of requests by hand.
+impl RetryStorm {
+    fn plan_round(&self, state: &mut State, action: &Action, cx: &mut Cx<'_, Self>) {
+        if self.load > 0 {
+            return;
+        }
+        cx.record(|now| {
+            let is_busy =
+                state.is_paused || !state.calls.is_empty() || !state.server.serving.is_empty();
+            let History { round, total, .. } = &mut state.history.0;
+            if !is_busy && round.asked == round.planned {
+                round.begin(*total, now, self.work * REQUESTS_KEPT as u64);
+            }
+            round.plan(match action {
+                Action::Request => 1,
+                Action::Series => SERIES,
+                Action::Pause | Action::Flush => 0,
+            });
+        });
+    }
+
+    fn follow_round(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
+        if self.load == 0 {
+            cx.record(|now| {
+                let mut round = std::mem::take(&mut state.history.0.round);
+                round.follow(state, now);
+                state.history.0.round = round;
+            });
+        }
     }
 }

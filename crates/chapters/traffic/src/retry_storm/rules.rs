@@ -23,7 +23,12 @@ fn draw(stream: u8, it: Try) -> Draw {
 impl RetryStorm {
     fn tell(&self, state: &mut State, fact: Fact, cx: &mut Cx<'_>) {
         state.observer.see(self, &fact, cx.now());
-        cx.record(|now| state.history.0.see(&fact, state.server.waiting.len(), now));
+        cx.record(|now| {
+            state.history.0.see(&fact, state.server.waiting.len(), now);
+            if self.load == 0 {
+                state.history.0.round.see(&fact, now);
+            }
+        });
         cx.tell(fact);
     }
 

@@ -11,6 +11,9 @@ const REQUESTS: Budget = Budget(Budget::FIRST);
 const PAUSES: Budget = Budget(Budget::FIRST + 1);
 const FLUSHES: Budget = Budget(Budget::FIRST + 2);
 
+/// The number of requests in a series.
+pub(super) const SERIES: u32 = 5;
+
 pub const BUDGETS: &[Allowance] = &[
     Allowance { budget: REQUESTS, label: "requests", limit: 3 },
     Allowance { budget: PAUSES, label: "pauses", limit: 1 },
@@ -62,6 +65,7 @@ kernel::worded! {
         Done = About::step(SERVER), "the server finishes";
         Pause = About::timer(SERVER), "the pause begins";
         Resume = About::timer(SERVER), "the pause ends";
+        Ask = About::timer(CLIENTS), "next request of a series";
     }
 }
 
@@ -71,6 +75,7 @@ kernel::worded! {
         Pause = Aim::at(SERVER).for_one(PAUSES).or_by_chance(), "Pause the server";
         Request = Aim::at(CLIENTS).for_one(REQUESTS), "Send a request";
         Flush = Aim::at(SERVER).for_one(FLUSHES), "Empty the queue";
+        Series = Aim::at(CLIENTS), "Send {SERIES} requests";
     }
 }
 

@@ -1,6 +1,7 @@
-//! The picture: clients, queue and server, above a chart of useful answers.
+//! The picture: clients, queue and server, above a chart of useful answers. Single requests have their own.
 
 mod answers;
+mod attempts;
 mod chart;
 mod flow;
 mod layout;
@@ -32,6 +33,12 @@ impl View for RetryStorm {
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let canvas = Canvas::of(scene.width);
+        if frame.model.load == 0 && frame.model.layers == 1 {
+            return canvas
+                .svg(frame.model.summary(frame.state))
+                .child(attempts::draw(frame, canvas))
+                .into();
+        }
         let lower =
             canvas.pick(Rect::new(14.0, 316.0, 672.0, 200.0), Rect::new(6.0, 260.0, 328.0, 158.0));
         let chart = match frame.model.layers {
