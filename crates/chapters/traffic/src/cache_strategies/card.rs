@@ -48,6 +48,8 @@ lab_kit::presets! { Settings::KNOBS;
         "Two processors keep their caches equal. On Check, “Check my run from Play” counts the published 5,196 states.";
     "aside-with-leases", "Cache-aside with leases", "protection=lease&seed=1",
         "The application fills the cache on a miss, and deletes the key after a write. A lease keeps late values out.";
+    "price", "Read and write a price", "workload=prices&seed=1",
+        "The database has the price of tea, and the cache is empty. Read tea twice: which read needs the database?";
 }
 
 const SMALL: Small = Small {
@@ -182,6 +184,7 @@ impl Lab for CacheStrategies {
                 "only writes",
                 "four keys",
                 "endless traffic",
+                "by hand, with prices",
             ],
         ),
         (
@@ -202,6 +205,7 @@ impl Lab for CacheStrategies {
         (
             "Strategies",
             &[
+                "price",
                 "aside-with-leases",
                 "cache-aside",
                 "read-through",
@@ -223,7 +227,7 @@ impl Lab for CacheStrategies {
     const ANSWERS: &'static [(&'static str, &'static str)] = guide::ANSWERS;
     const SCENARIO: Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) = ("crash the cache", "Is any write lost?");
-    const USAGE: Usage = Usage::of(&["read tea", "write tea"]);
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["read tea", "write tea"]));
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const SMALL: Option<Small> = Some(SMALL);
     const COVERAGE: Coverage = COVERAGE;
@@ -271,13 +275,13 @@ impl Lab for CacheStrategies {
             Some(entry) => format!("v{}", entry.value.version),
             None => "no entry".to_owned(),
         };
-        format!(
+        state.log.0.priced(&format!(
             "A reader, a writer, a cache and a database, under {strategy}. For the key {key}, the cache has {cached} \
              and the database v{}. Keys in that cache: {}. Fetches under way: {}. Lost writes: {}.",
             state.database[0],
             self.cache(state, key).keys().len(),
             state.observer.fetches.len(),
             state.observer.lost
-        )
+        ))
     }
 }

@@ -219,7 +219,7 @@ const LOSS: Stop = Stop::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "aside-with-leases",
+    preset: "price",
     knob: "strategy",
     tested_by: &[
         (KEPT, &[Counted("crashes", 1)]),
@@ -250,6 +250,6 @@ pub const GUIDE: Guide = Guide {
             without: LOSS,
         },
     ],
-    paced: &[],
+    paced: &["price"],
     ..lesson::GUIDE
 };

@@ -23,6 +23,8 @@ kernel::choices! {
         FourKeys = "four-keys",
         /// Endless requests by chance.
         Traffic = "traffic",
+        /// None, and tea has a price from the start.
+        Prices = "prices",
     }
 }
 
@@ -94,7 +96,7 @@ impl Workload {
     /// The requests of a script.
     pub fn script(self) -> Vec<Planned> {
         match self {
-            Workload::Manual | Workload::Traffic => Vec::new(),
+            Workload::Manual | Workload::Traffic | Workload::Prices => Vec::new(),
             Workload::Turns => (0..11).map(|nth| (2 + 11 * nth, 0, nth % 3 == 2)).collect(),
             Workload::Race => {
                 let reads = (0..7).map(|nth| (14 + 10 * nth, 0, false));

@@ -52,8 +52,8 @@ fn told(facts: &[Fact], is_it: fn(&Fact) -> bool) -> Holds {
 fn agrees(model: &CacheStrategies, state: &State) -> Holds {
     let differing = |key| Some((key, model.differing(state, key, Time::END)?));
     let Some((key, cached)) = model.keys().find_map(differing) else { return Ok(()) };
-    let stored = state.database[key.at()];
-    Err(format!("the cache serves {key} v{cached}, and the database has v{stored}").into())
+    let [cached, stored] = [cached, state.database[key.at()]].map(|it| state.log.0.value(key, it));
+    Err(format!("the cache serves {key} {cached}, and the database has {stored}").into())
 }
 
 fn kept(model: &CacheStrategies, state: &State) -> Holds {

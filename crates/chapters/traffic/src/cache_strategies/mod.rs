@@ -14,11 +14,13 @@ mod lesson_tests;
 mod metrics;
 mod model;
 mod observer;
+mod prices;
 mod questions;
 #[cfg(feature = "view")]
 mod real;
 mod rules;
 mod state;
+mod steps;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]

@@ -1,6 +1,7 @@
 //! The rules as a model: what starts them, and what is read off their state.
 
 use super::knobs::{CacheStrategies, Mistake, Workload};
+use super::prices::{EXAMPLE, PRICE_MAX, TEA};
 use super::rules::Turn;
 use super::state::State;
 use super::words::{Action, BUDGETS, Event, Fact, Key};
@@ -79,10 +80,15 @@ impl Model for CacheStrategies {
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
         let mut turn = Turn { model: self, state, cx };
+        if self.settings.workload == Workload::Prices {
+            turn.clear_trail_before(&action);
+        }
         match action {
             Action::Read { key } => turn.get(key),
             Action::Write { key } => turn.put(key),
             Action::Crash { cache } => turn.crash(cache),
+            Action::Price { price } => turn.put_price(price),
+            Action::Evict => turn.evict(TEA),
         }
     }
 
@@ -91,8 +97,33 @@ impl Model for CacheStrategies {
             return;
         }
         for key in self.keys().take(ON_MENU) {
-            out.extend([Action::Read { key }, Action::Write { key }]);
+            let is_priced = key == TEA && self.settings.workload == Workload::Prices;
+            let write =
+                if is_priced { Action::Price { price: EXAMPLE } } else { Action::Write { key } };
+            out.extend([Action::Read { key }, write]);
             out.extend(state.alive().filter(|_| key.0 == 0).map(|cache| Action::Crash { cache }));
+        }
+    }
+
+    fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
+        out.extend(self.cache(state, TEA).line(TEA.0).entry.map(|_| Action::Evict));
+    }
+
+    fn accepts(&self, state: &State, action: &Action) -> bool {
+        match *action {
+            Action::Price { price } => price <= PRICE_MAX && state.lamport.is_none(),
+            _ => self.menu(state).contains(action),
+        }
+    }
+
+    fn read_action(&self, state: &State, text: &str) -> Option<Action> {
+        match text.strip_prefix("price ") {
+            Some(price) => price
+                .parse()
+                .ok()
+                .filter(|it| *it <= PRICE_MAX)
+                .map(|price| Action::Price { price }),
+            None => self.menu(state).into_iter().find(|action| action.text() == text),
         }
     }
 
@@ -121,6 +152,14 @@ impl Model for CacheStrategies {
 }
 
 impl CacheStrategies {
+    /// The actions without a free argument.
+    fn menu(&self, state: &State) -> Vec<Action> {
+        let mut menu = Vec::new();
+        self.actions(state, &mut menu);
+        self.by_hand(state, &mut menu);
+        menu
+    }
+
     /// Lamport's cache takes one of its enabled steps.
     fn tick(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         let Some(memory) = &mut state.lamport else { return };

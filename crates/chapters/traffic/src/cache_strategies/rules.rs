@@ -1,8 +1,9 @@
 //! The steps of reads, writes, flushes and crashes. Each step is one operation at a cache or at the database.
 
 use super::knobs::{CacheStrategies, Mistake, Workload, weight};
+use super::prices::TEA;
 use super::state::{Reader, Request, State, Value};
-use super::words::{Event, Fact, Key};
+use super::words::{Action, Event, Fact, Key};
 use crate::caching::{Cache, Client, Entry, Lookup, Strategy};
 use kernel::{Aside, Cx, Draw, Span, Time};
 
@@ -164,6 +165,19 @@ impl Turn<'_, '_> {
         }
     }
 
+    /// A write of tea takes its first step, and its version gets a price.
+    pub(super) fn put_price(&mut self, price: u16) {
+        self.put(TEA);
+        let (version, log) = (self.state.observer.records[TEA.at()].issued, &mut self.state.log.0);
+        self.cx.record(|_| log.prices.push((version, price)));
+    }
+
+    /// A key loses its entry, as if the cache needed the slot.
+    pub(super) fn evict(&mut self, key: Key) {
+        self.cache(key).delete(key.0);
+        self.evicted(Some(key.0));
+    }
+
     /// A write reaches the database.
     pub fn write(&mut self, id: Client, key: Key, version: u32) {
         let settings = &self.model.settings;
@@ -253,6 +267,18 @@ impl Turn<'_, '_> {
         let now = self.now();
         let is_told = self.state.requests.len() == 1 && self.state.log.0.trail.len() >= TRAIL_LEAST;
         if is_told && self.model.differing(self.state, key, now).is_none() {
+            self.state.log.0.trail.clear();
+        }
+    }
+
+    /// Each press at rest begins a new trail. A crash and a stale hit keep the steps that explain them.
+    pub(super) fn clear_trail_before(&mut self, action: &Action) {
+        let now = self.now();
+        let is_explained = match *action {
+            Action::Read { key } => self.model.differing(self.state, key, now).is_some(),
+            _ => matches!(action, Action::Crash { .. }),
+        };
+        if self.state.requests.is_empty() && !is_explained {
             self.state.log.0.trail.clear();
         }
     }

@@ -1,8 +1,9 @@
 //! The state: caches, database, open requests, and what is kept for figures and pictures.
 
-use super::knobs::{CacheStrategies, Settings};
+use super::knobs::{CacheStrategies, Settings, Workload};
 use super::lamport::Memory;
 use super::observer::Observer;
+use super::prices::FIRST_PRICE;
 use super::words::{Fact, Key};
 use crate::caching::{Cache, Client, Ring};
 use crate::latencies::Latencies;
@@ -49,6 +50,8 @@ pub struct Log {
     pub latencies: Latencies,
     /// The latest steps that belong together, each with its number.
     pub trail: Vec<(u32, Fact)>,
+    /// The versions of tea that have a price, each with that price.
+    pub(super) prices: Vec<(u32, u16)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -70,6 +73,8 @@ pub struct State {
 impl State {
     pub fn new(settings: &Settings) -> State {
         let cache = Cache::new(settings.policy(), settings.keys);
+        let prices =
+            Vec::from_iter((settings.workload == Workload::Prices).then_some((1, FIRST_PRICE)));
         State {
             caches: vec![Some(cache); settings.caches.into()],
             database: vec![1; settings.keys as usize],
@@ -77,7 +82,7 @@ impl State {
             arrived: 0,
             observer: Observer::new(settings.keys),
             lamport: (settings.processors > 0).then(|| Memory::new(settings.processors)),
-            log: Aside::default(),
+            log: Aside(Log { prices, ..Log::default() }),
         }
     }
 

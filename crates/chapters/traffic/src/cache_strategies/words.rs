@@ -89,6 +89,8 @@ kernel::worded! {
         Read { key: Key } = FREE.for_one(READS), "Read {key}";
         Write { key: Key } = FREE.for_one(WRITES), "Write {key}";
         Crash { cache: u8 } = FREE.for_one(CRASHES).or_by_chance(), "Crash cache {cache}";
+        Price { price: u16 } = FREE.for_one(WRITES), "Write tea = ${price}";
+        Evict = FREE, "Evict tea from the cache";
     }
 }
 

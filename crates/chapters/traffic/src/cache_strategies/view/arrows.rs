@@ -162,6 +162,9 @@ fn steps(frame: &Frame<'_, CacheStrategies>) -> Vec<(Hop, Progress)> {
         let part = frame.final_progress(booked, whole);
         steps.extend(part.map(|part| (hop, Progress::Travelling(part, offer))));
     }
+    for (hop, _) in &mut steps {
+        hop.words = super::priced(frame, std::mem::take(&mut hop.words));
+    }
     steps
 }
 

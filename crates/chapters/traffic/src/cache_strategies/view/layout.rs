@@ -74,6 +74,17 @@ impl Layout {
         Rect::around(at, self.canvas.pick(132.0, 112.0), self.canvas.pick(46.0, 34.0))
     }
 
+    /// The room for what the reader got, or for what the writer wrote.
+    pub fn result(&self, is_writers: bool) -> Rect {
+        let (width, height) = self.canvas.pick((104.0, 40.0), (72.0, 20.0));
+        let x = self.reader.right() + 10.0 + width / 2.0;
+        Rect::around(
+            Place::new(if is_writers { self.canvas.width - x } else { x }, self.middle().y),
+            width,
+            height,
+        )
+    }
+
     /// The clients under these names. Without a name, the writer is left out.
     pub fn clients(&self, reader_name: &str, writer_name: Option<&str>) -> Tag {
         let writer = Rect { x: self.canvas.width - self.reader.right(), ..self.reader };

@@ -43,6 +43,7 @@ impl View for CacheStrategies {
                     .child(stores::database(frame, &layout))
                     .child(layout.clients(reader, arrows::has_writer(frame).then_some(writer)))
                     .child(stores::lease(frame, &layout))
+                    .child(stores::results(frame, &layout))
                     .child(arrows::draw(frame, &layout, scene))
                     .child(verdict::middle(frame, &layout))
                     .child(verdict::sentence(frame, canvas))
@@ -54,6 +55,11 @@ impl View for CacheStrategies {
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)
     }
+}
+
+/// A text with prices in the place of versions. With several keys, a version may be that of another key than tea.
+fn priced(frame: &Frame<'_, CacheStrategies>, text: String) -> String {
+    if frame.model.settings.keys == 1 { frame.state.log.0.priced(&text) } else { text }
 }
 
 /// The design that is shown.

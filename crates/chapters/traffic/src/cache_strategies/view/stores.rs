@@ -101,6 +101,36 @@ pub fn lease(frame: &Frame<'_, CacheStrategies>, layout: &Layout) -> Tag {
     }))
 }
 
+/// What the latest request by hand came to, beside its client.
+pub fn results(frame: &Frame<'_, CacheStrategies>, layout: &Layout) -> Tag {
+    let (settings, state, log) = (&frame.model.settings, frame.state, &frame.state.log.0);
+    // The lease of a refused value has the same place, and so have the latest reads of several keys.
+    let is_shown = settings.workload == Workload::Prices
+        && settings.keys == 1
+        && state.requests.is_empty()
+        && log
+            .trail
+            .last()
+            .is_some_and(|it| !matches!(it.1, Fact::Refused { .. } | Fact::Crashed { .. }));
+    let tile = |fact: &Fact| {
+        let (verb, key, version, colour) = match *fact {
+            Fact::Answered { key, version } => ("got ", key, version, READER),
+            Fact::Stale { key, version, .. } => ("got ", key, version, Colour::Lost),
+            Fact::Acknowledged { key, version } => ("wrote ", key, version, WRITER),
+            _ => return None,
+        };
+        let tile =
+            Tile::new([verb, &log.value(key, version)].concat()).colour(colour).fill(Fill::Solid);
+        Some(
+            tile.size(layout.canvas.pick(Size::Large, Size::Normal))
+                .draw(layout.result(colour == WRITER)),
+        )
+    };
+    tag!(g).maybe(
+        is_shown.then(|| frame.recent.iter().rev().find_map(|told| tile(&told.fact))).flatten(),
+    )
+}
+
 fn store(room: Rect, (shape, standing): (Icon, Standing), name: &str, note: String) -> Tag {
     let head = room.at(0.0, 0.0).moved(20.0, 17.0);
     tag!(g)
@@ -122,11 +152,12 @@ fn slot(room: Rect, nth: usize, count: usize) -> Rect {
 
 /// A key with its version, and how it stands.
 fn named(frame: &Frame<'_, CacheStrategies>, key: Key, version: u32, note: &str) -> Tile {
+    let value = frame.state.log.0.value(key, version);
     match frame.model.settings.keys {
-        1 => Tile::new(format!("{key} = v{version}")).size(Size::Large).note(note),
+        1 => Tile::new(format!("{key} = {value}")).size(Size::Large).note(note),
         // Small tiles have no room for a note.
         _ if note == "stale" && frame.model.settings.slots > 4 => Tile::new(format!("{key}!")),
-        _ if note.is_empty() => Tile::new(key.to_string()).note(format!("v{version}")),
+        _ if note.is_empty() => Tile::new(key.to_string()).note(value),
         _ => Tile::new(key.to_string()).note(note),
     }
 }

@@ -114,7 +114,7 @@ pub fn sentence(frame: &Frame<'_, CacheStrategies>, canvas: Canvas) -> Tag {
         None if frame.model.settings.workload == Workload::Traffic => of_traffic(frame),
         None => of_step(frame),
     };
-    footer(canvas, text, colour)
+    footer(canvas, super::priced(frame, text), colour)
 }
 
 fn is_ttl_too_short(settings: &Settings) -> bool {
@@ -179,6 +179,9 @@ fn of_step(frame: &Frame<'_, CacheStrategies>) -> (String, Colour) {
     let settings = &model.settings;
     for fact in latest(frame) {
         let text = match *fact {
+            Fact::Evicted { key } if state.log.0.trail.is_empty() => {
+                format!("The cache evicts {key}.")
+            }
             Fact::Evicted { key } => match settings.eviction {
                 Eviction::Lru => format!("LRU evicts {key}: its last use is the oldest."),
                 Eviction::Fifo => format!("FIFO evicts {key}: it came first."),
