@@ -16,7 +16,7 @@ use lab_kit::guide::{Guide, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
-lab_kit::presets! { LoadBalancing::KNOBS;
+lab_kit::presets! { super::by_hand::KNOBS;
     "slow", "One slow server", "speed=25&load=80&seed=1",
         "Server 1 has a quarter of the others’ speed. Round robin still gives it every fourth request.";
     "office", "An office behind a proxy", "policy=ip-hash&office=50&seed=2",
@@ -37,6 +37,8 @@ lab_kit::presets! { LoadBalancing::KNOBS;
         "The clients connect while server 1 is down. They keep their connections, so it stays idle after its restart.";
     "by-hand", "One POST", "load=0&servers=3&clients=3&seed=1&cues=Spost",
         "A client sends one POST. Send more requests, and crash a server while it works.";
+    "send", "Send a request", "own-requests=on&load=0&servers=3&speed=25&wire=200&seed=1",
+        "A balancer stands before three servers, and server 1 is slow. Send a few GETs: which server gets each?";
 }
 
 const TRIALS: &[Trial] = &[
@@ -122,7 +124,8 @@ impl Lab for LoadBalancing {
             "Whenever a server crashes, is every GET answered, and no POST carried out twice?",
         ),
     };
-    const KNOBS: &'static [Knob] = LoadBalancing::KNOBS;
+    const KNOBS: &'static [Knob] = super::by_hand::KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] = &[
         ("policy", super::knobs::POLICIES),
         (
@@ -144,7 +147,7 @@ impl Lab for LoadBalancing {
     ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Policies", &["slow", "weights", "office", "hundred"]),
+        ("Policies", &["send", "slow", "weights", "office", "hundred"]),
         ("Counts that mislead", &["sleeping", "fails-fast", "old-counts"]),
         ("Crashes", &["crash", "unused", "by-hand"]),
     ];
@@ -163,7 +166,7 @@ impl Lab for LoadBalancing {
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("let a server answer only errors", "How many requests does it get then?");
-    const USAGE: Usage = Usage::of(&["get", "post"]);
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["get", "series|post"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const SMALL: Option<Small> = Some(Small {

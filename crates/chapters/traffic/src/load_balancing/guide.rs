@@ -193,7 +193,7 @@ pub const SCENARIO: Scenario = Scenario::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "slow",
+    preset: "send",
     knob: "policy",
     tested_by: &[
         (ANSWERED, &[Seen(SAVED), Seen(OUT)]),
@@ -220,6 +220,6 @@ pub const GUIDE: Guide = Guide {
             "Server 1 answers with an error, and the balancer passes the error on.",
         ),
     }],
-    paced: &["by-hand"],
+    paced: &["by-hand", "send"],
     ..lesson::GUIDE
 };

@@ -3,6 +3,7 @@
 //! Each server works through its own queue. A request takes one second on average, so a time in seconds is also
 //! the multiple of the service time that the literature gives. The balancer is [`balance`].
 
+mod by_hand;
 mod card;
 mod coverage;
 #[cfg(any(test, feature = "view"))]
@@ -18,6 +19,7 @@ mod questions;
 mod rules;
 #[cfg(test)]
 mod scenarios;
+mod steps;
 #[cfg(feature = "view")]
 mod view;
 mod words;

@@ -4,6 +4,7 @@
 mod columns;
 mod proxies;
 mod record;
+mod results;
 mod rows;
 
 use super::knobs::LoadBalancing;
@@ -14,9 +15,21 @@ use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab};
 use proxies::Proxies;
+use results::Results;
+use std::ops::RangeInclusive;
 use widgets::diagram::Canvas;
 use widgets::legend::Sign;
 use yew::Html;
+
+/// The rows, with what became of the requests of these numbers.
+pub(super) fn by_hand(
+    frame: &Frame<'_, LoadBalancing>,
+    scene: &Scene,
+    numbers: RangeInclusive<u32>,
+) -> Html {
+    let (summary, results) = (frame.model.summary(frame.state), Results::of(frame, numbers));
+    rows::rows(frame, Canvas::of(scene.width), summary, &scene.hand, Some(&results))
+}
 
 impl View for LoadBalancing {
     const STYLE: &'static str = include_str!("../style.css");
@@ -28,7 +41,7 @@ impl View for LoadBalancing {
         if frame.model.servers > FEW {
             canvas.svg(summary).child(columns::columns(frame, canvas)).into()
         } else {
-            rows::rows(frame, canvas, summary, &scene.hand)
+            rows::rows(frame, canvas, summary, &scene.hand, None)
         }
     }
 

@@ -1,6 +1,7 @@
 //! A few servers: clients, balancer, and a row for each server with its queue, share and wait.
 
 use super::record;
+use super::results::Results;
 use crate::load_balancing::LoadBalancing;
 use crate::load_balancing::rules::{Mode, Server};
 use crate::load_balancing::words::{BALANCER, CLIENTS, Id, at, node};
@@ -67,10 +68,22 @@ impl Layout {
     }
 }
 
-/// Draws it, with wires, messages and menus.
-pub fn rows(frame: &Frame<'_>, canvas: Canvas, summary: String, hand: &Callbacks) -> Html {
+/// Draws it, with wires, messages and menus. With results, the bars are those of the latest press.
+pub fn rows(
+    frame: &Frame<'_>,
+    canvas: Canvas,
+    summary: String,
+    hand: &Callbacks,
+    results: Option<&Results>,
+) -> Html {
     let (layout, servers) = (Layout::new(canvas, frame.model.servers), 1..=frame.model.servers);
-    let waits: Vec<_> = servers.clone().map(|server| record::wait_s(frame, server)).collect();
+    let wait = |server| match results {
+        Some(results) => results.latencies(server).reduce(f64::max),
+        None => record::wait_s(frame, server),
+    };
+    let waits: Vec<_> = servers.clone().map(wait).collect();
+    let wait_name =
+        results.map_or("oldest: ", |it| if it.count > 1 { "worst: " } else { "latency: " });
     let shares: Vec<f64> = frame.state.shares().map(|share| share as f64).collect();
     let longest = waits.iter().flatten().copied().fold(0.0, f64::max);
     let scales = (shares.iter().copied().fold(SCALES.0, f64::max), longest.max(SCALES.1));
@@ -79,12 +92,23 @@ pub fn rows(frame: &Frame<'_>, canvas: Canvas, summary: String, hand: &Callbacks
         let colour = if is_failing { Colour::Lost } else { Colour::Lock };
         let flow = tag!(path, class: ["balance-flow ", colour.class()].concat(), d: layout.way(own).draw(),
             "stroke-width": share.min(70.0) * canvas.pick(0.5, 0.24));
+        let share = match results.filter(|it| it.count > 1) {
+            Some(results) => {
+                let answered = results.latencies(own).count();
+                (
+                    scales.0 * answered as f64 / results.count as f64,
+                    format!("answered: {answered}"),
+                    colour,
+                )
+            }
+            None => share_bar(frame, own, share, colour),
+        };
         tag!(g)
             .maybe((!frame.state.balancer.is_out(at(own))).then_some(flow))
-            .child(server(frame, own, &layout))
+            .child(server(frame, own, &layout, results))
             .child(bars(
-                share_bar(frame, own, share, colour),
-                waits[at(own)],
+                share,
+                waits[at(own)].map(|wait| (wait_name, wait)),
                 scales,
                 layout.lane(own),
                 canvas,
@@ -93,7 +117,7 @@ pub fn rows(frame: &Frame<'_>, canvas: Canvas, summary: String, hand: &Callbacks
     let picture = tag!(g)
         .children(servers.clone().map(row))
         .child(front(frame, &layout))
-        .child(totals(frame, longest, canvas));
+        .child(totals(frame, longest, canvas, results));
     // The clock of a server stands above its icon, where there is room.
     let above = if frame.model.servers <= 4 { 22.0 } else { 0.0 };
     let lanes = servers.clone().map(|server| layout.lane(server).inset(0.0, -above));
@@ -139,7 +163,10 @@ fn front(frame: &Frame<'_>, layout: &Layout) -> Tag {
         let words = label(first.moved(0.0, down), words);
         if canvas.is_wide { words } else { words.start() }
     };
-    let choice = record::choice(frame).filter(|it| !frame.state.balancer.is_out(at(it.1)));
+    // With three servers, the words on the last one's wire have the same place.
+    let is_covered = canvas.is_wide && model.servers == 3 && frame.state.balancer.is_out(at(3));
+    let choice =
+        record::choice(frame).filter(|it| !is_covered && !frame.state.balancer.is_out(at(it.1)));
     let choice = choice.map(|(id, server, reason)| {
         let size = canvas.pick(Size::Normal, Size::Small);
         let [one, other] = canvas.pick([32.0, 49.0], [17.0, 31.0]);
@@ -163,21 +190,24 @@ fn front(frame: &Frame<'_>, layout: &Layout) -> Tag {
         .maybe(choice)
 }
 
-/// What the clients see: the longest queue, and errors.
-fn totals(frame: &Frame<'_>, longest_s: f64, canvas: Canvas) -> Tag {
+/// What the clients see: the longest queue or the worst latency, and errors.
+fn totals(frame: &Frame<'_>, longest_s: f64, canvas: Canvas, results: Option<&Results>) -> Tag {
     let failed = frame.state.sums.0.failed;
     let queue = frame.state.servers.iter().map(|it| it.queue.len()).max().unwrap_or(0).to_string();
     let word = if failed == 1 { "error" } else { "errors" };
     let errors = (failed > 0).then(|| failed.to_string());
     if canvas.is_wide {
         let errors = errors.map(|it| figure(Place::new(96.0, 440.0), it, word, Colour::Lost));
-        return figure(
-            Place::new(96.0, 52.0),
-            queue,
-            "at the busiest server",
-            wait_colour(longest_s),
-        )
-        .maybe(errors);
+        let main = match results.map(|it| it.count) {
+            None => Some((queue, "at the busiest server")),
+            Some(count) => (longest_s > 0.0).then(|| {
+                (stopwatch(longest_s), if count > 1 { "worst latency" } else { "latency" })
+            }),
+        };
+        let main = main.map(|(number, words)| {
+            figure(Place::new(96.0, 52.0), number, words, wait_colour(longest_s))
+        });
+        return tag!(g).maybe(main).maybe(errors);
     }
     let errors = errors.map(|it| label(Place::new(332.0, 66.0), [&it, " ", word].concat()));
     tag!(g).maybe(errors.map(|it| it.end().bold().colour(Colour::Lost)))
@@ -189,7 +219,7 @@ fn wait_colour(seconds: f64) -> Colour {
 }
 
 /// A server with its queue, and with what the balancer knows of it.
-fn server(frame: &Frame<'_>, own: u8, layout: &Layout) -> Tag {
+fn server(frame: &Frame<'_>, own: u8, layout: &Layout, results: Option<&Results>) -> Tag {
     let Frame { model, state, .. } = *frame;
     let canvas = layout.canvas;
     let (on, lane) = (&state.servers[at(own)], layout.lane(own));
@@ -212,7 +242,11 @@ fn server(frame: &Frame<'_>, own: u8, layout: &Layout) -> Tag {
     let weight = model.policy.has_weights().then(|| format!("weight {}", model.weight(at(own))));
     let known: Vec<String> = open.into_iter().chain(weight).collect();
     let inside = Rect { width: lane.width - lane.height - 6.0, ..lane };
-    let errors = if on.mode == Mode::Healthy { 0 } else { record::errors(frame, own) };
+    let errors =
+        if on.mode == Mode::Healthy || results.is_some() { 0 } else { record::errors(frame, own) };
+    let ended = results
+        .filter(|_| on.queue.is_empty())
+        .and_then(|it| it.tiles(own, inside.inset(4.0, 4.0)));
     let error = |nth| {
         cross(
             inside.inset(6.0, 0.0).column(nth, record::LATEST + 3, 0.0).centre(),
@@ -221,7 +255,8 @@ fn server(frame: &Frame<'_>, own: u8, layout: &Layout) -> Tag {
     };
     let name = label(line(1.0, 1.0), format!("{pace}server {own}")).size(size);
     tag!(g)
-        .child(queue(on, inside, canvas))
+        .child(queue(on, inside, canvas, ended.is_none()))
+        .child(tag!(g).maybe(ended))
         .children((0..errors).map(error))
         .child(
             icon(Icon::Server, machine.centre(), machine.width)
@@ -235,7 +270,7 @@ fn server(frame: &Frame<'_>, own: u8, layout: &Layout) -> Tag {
 }
 
 /// The request that a server works on, and behind it a block for each that waits.
-fn queue(on: &Server, rect: Rect, canvas: Canvas) -> Tag {
+fn queue(on: &Server, rect: Rect, canvas: Canvas, has_room: bool) -> Tag {
     let (head, places) = canvas.pick((62.0, 14), (50.0, 11));
     let inner = rect.inset(4.0, 4.0);
     let waiting = Rect { width: inner.width - head - 3.0, ..inner };
@@ -258,7 +293,7 @@ fn queue(on: &Server, rect: Rect, canvas: Canvas) -> Tag {
     let idle = label(Place::new(inner.right() - head / 2.0, rect.centre().y), "idle").note();
     tag!(g, class: "balance-queue")
         .child(rect.draw("vacant", 8.0))
-        .maybe((on.queue.is_empty() && on.mode == Mode::Healthy).then_some(idle))
+        .maybe((has_room && on.queue.is_empty() && on.mode == Mode::Healthy).then_some(idle))
         .child(tag!(g).children(on.queue.iter().take(places + 1).enumerate().map(request)))
 }
 
@@ -273,10 +308,10 @@ fn share_bar(frame: &Frame<'_>, own: u8, share: f64, colour: Colour) -> (f64, St
     }
 }
 
-/// A server's share of all requests, and the wait of its oldest one.
+/// A server's share of all requests, and a wait with its name.
 fn bars(
     (share, words, colour): (f64, String, Colour),
-    wait_s: Option<f64>,
+    wait_s: Option<(&str, f64)>,
     scales: (f64, f64),
     lane: Rect,
     canvas: Canvas,
@@ -290,8 +325,8 @@ fn bars(
             .child(bar.draw(Fill::Solid.class(colour), 2.5))
             .child(words.size(canvas.pick(Size::Normal, Size::Small)).colour(colour))
     };
-    let wait = wait_s.map(|wait| {
-        let words = ["oldest: ", &stopwatch(wait)].concat();
+    let wait = wait_s.map(|(name, wait)| {
+        let words = [name, &stopwatch(wait)].concat();
         bar(canvas.pick(36.0, 24.0), wait / scales.1, words, wait_colour(wait))
     });
 
