@@ -1,22 +1,21 @@
-// Rate limiting: a reader sends requests in the picture, and replays an access log in the tab.
+// Rate limiting: a reader sends requests, and replays an access log in the tab.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
 import { violations } from "./support/axe.mjs";
-import { openLab, pause, tab } from "./support/lab.mjs";
+import { openLab, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 
 const line = (client, time) => `${client} - - [03/Mar/2025:${time}] "POST /login HTTP/1.1" 401 5\n`;
 
-test("the buttons in the picture send the same requests to all five algorithms", async () => {
+test("the first buttons send the same requests to all five algorithms", async () => {
   const { page, complaints, close } = await newTab();
   await openLab(page, site, "traffic=none&window=60&seed=1&story=off", "rate-limiter");
-  await pause(page);
-  await page.getByRole("button", { name: "Send 8", exact: true }).click();
-  await page.getByRole("button", { name: "Send 1", exact: true }).press("Enter");
+  await page.getByRole("button", { name: "Send 8 at once", exact: true }).click();
+  await page.getByRole("button", { name: "Send a request", exact: true }).press("Enter");
   const picture = page.locator('.stage svg[aria-label*="Requests sent: 9."]');
   assert.equal((await picture.getAttribute("aria-label")).match(/: 4 refused/g).length, 5);
   assert.deepEqual(complaints, []);

@@ -23,7 +23,7 @@ lab_kit::presets! { RateLimiter::KNOBS;
     "side-by-side", "Five algorithms", "seed=1",
         "The client stays under its limit on average. Press Send a few times, and see which algorithm refuses first.";
     "by-hand", "Only your requests", "traffic=none&seed=1",
-        "The client sends nothing by itself. Try to get more than 5 requests through within 5 seconds.";
+        "Five algorithms each allow 5 requests in 5 seconds. Send requests until one is refused.";
     "one-burst", "Eight at once", "traffic=one-burst&seed=1",
         "Each algorithm accepts five of the eight requests. Only the leaky bucket spreads them out.";
     "edge", "At the window’s edge", "traffic=at-the-edge&seed=1",
@@ -139,7 +139,7 @@ impl Lab for RateLimiter {
     const SCENARIO: Scenario = SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("send two bursts around a reset", "Which limiters let both pass?");
-    const USAGE: Usage = Usage::of(&["send"]);
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["send", "send-burst", "wait"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const PRICES: &'static [(&'static str, &'static str)] = &[

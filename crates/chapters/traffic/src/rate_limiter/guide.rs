@@ -255,7 +255,7 @@ const SHIELDS: &[Shield] = &[
 ];
 
 pub(super) const PLAY: Play = Play {
-    preset: "side-by-side",
+    preset: "by-hand",
     knob: "traffic",
     tested_by: &[
         (TOKENS, &[Seen(REFUSED)]),

@@ -77,7 +77,7 @@ kernel::knobs! {
         minor delay: u64 = 0, Linear(0, 30), "nginx: delay";
         /// Whether the whole excess passes without waiting. It overrules the delay.
         minor nodelay: bool = 0, Switch, "nginx: nodelay";
-        /// How many requests the traffic “one burst” has, and the second button in the picture.
+        /// How many requests the traffic “one burst” has, and the button for a burst.
         minor requests: u8 = 8, Log(2, 50), "Requests at once";
         /// The mean rate of the stream, as a share of the limit.
         minor load: u64 = 80, Log(10, 400), "Load", "%";
@@ -109,6 +109,11 @@ impl RateLimiter {
     /// How many counts each algorithm keeps of the client.
     pub(super) fn counts(&self) -> u8 {
         if self.mistake == Mistake::CountAlone { self.servers } else { 1 }
+    }
+
+    /// How long a user waits at one press.
+    pub(super) fn wait(&self) -> Span {
+        self.tenths(2)
     }
 
     /// So many tenths of the window.

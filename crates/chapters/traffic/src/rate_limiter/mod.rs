@@ -18,6 +18,7 @@ mod record;
 #[cfg(test)]
 mod scenarios;
 mod state;
+mod steps;
 #[cfg(feature = "view")]
 mod view;
 mod words;

@@ -2,11 +2,13 @@
 
 use super::knobs::{Mistake, RateLimiter, Traffic};
 use super::observer::Observer;
+use super::record::Press;
 use super::state::{Lane, State};
 use super::words::{Action, Event, Fact};
 use super::{laws, metrics};
 use crate::limits::{Algorithm, Decision, Limiter};
 use kernel::{Aside, Class, Cx, Figure, Law, Metric, Model, Said, Search, Span, Time, Until};
+use lab_kit::measure::numbers::seconds;
 
 /// The requests of Cloudflare's example: in the previous window, and in the first quarter of the current one.
 const EXAMPLE: (u64, u64) = (42, 18);
@@ -88,6 +90,7 @@ impl Model for RateLimiter {
                 self.pass(state, Algorithm::LeakyBucket, cx);
                 cx.tell(Fact::Released);
             }
+            Event::Waited => {}
             Event::Write { server, algorithm, limiter, .. } => {
                 cx.tell(Fact::Wrote { server, algorithm, level: limiter.level(&rule, now) });
                 if let Some(lane) = state.lanes.iter_mut().find(|lane| lane.algorithm == algorithm)
@@ -108,12 +111,18 @@ impl Model for RateLimiter {
     }
 
     fn by_hand(&self, _: &State, out: &mut Vec<Action>) {
-        out.extend([Action::SendBurst, Action::Straddle]);
+        out.extend([Action::SendBurst, Action::Straddle, Action::Wait]);
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
         let now = self.advance(state, cx);
+        let record = &mut state.record.0;
+        cx.record(|_| {
+            record.press =
+                Some(Press { action: action.clone(), sent: record.sent, totals: record.totals })
+        });
         match action {
+            Action::Wait => cx.after(self.wait(), Event::Waited),
             Action::Send => self.judge(state, cx),
             Action::SendBurst => (0..self.requests).for_each(|_| self.judge(state, cx)),
             Action::Straddle => {
@@ -138,6 +147,7 @@ impl Model for RateLimiter {
             Action::Send => "Send a request".to_owned(),
             Action::SendBurst => format!("Send {} at once", self.requests),
             Action::Straddle => "Send the limit twice, at the end of a window".to_owned(),
+            Action::Wait => ["Wait ", &seconds(self.wait())].concat(),
         }
     }
 
@@ -146,6 +156,7 @@ impl Model for RateLimiter {
             Action::Send => "send",
             Action::SendBurst => "send-burst",
             Action::Straddle => "straddle",
+            Action::Wait => "wait",
         }
         .to_owned()
     }

@@ -1,5 +1,6 @@
 //! What picture and figures know of a run. No rule and no law reads it.
 
+use super::words::Action;
 use crate::latencies::Latencies;
 use crate::limits::{Decision, Rule};
 use kernel::{Span, Time};
@@ -20,6 +21,15 @@ pub struct Record {
     pub waits: Vec<Wait>,
     /// The waits of all requests that the leaky bucket has accepted.
     pub latencies: Latencies,
+    pub(super) press: Option<Press>,
+}
+
+/// The user's latest action, with the sums before it.
+#[derive(Clone, Debug)]
+pub(super) struct Press {
+    pub action: Action,
+    pub sent: u64,
+    pub totals: [Counts; 5],
 }
 
 /// Requests by what became of them.

@@ -20,6 +20,8 @@ pub enum Event {
     Release,
     /// A server's write reaches the shared count. `read` is the level that the server has seen.
     Write { server: u8, algorithm: Algorithm, read: u64, limiter: Limiter },
+    /// The user has waited.
+    Waited,
 }
 
 /// What a user does.
@@ -29,6 +31,8 @@ pub enum Action {
     SendBurst,
     /// The limit is sent just before the next edge of a fixed window, and again at the edge.
     Straddle,
+    /// A fifth of a window passes.
+    Wait,
 }
 
 /// What the log says.
@@ -58,6 +62,7 @@ impl Event {
             Event::Stream(_) | Event::Example(_) | Event::Burst(_) => {
                 "a request arrives".to_owned()
             }
+            Event::Waited => "the wait ends".to_owned(),
             Event::Release => "a delayed request passes".to_owned(),
             Event::Write { server, .. } => format!("the write of server {} arrives", server + 1),
         }

@@ -7,11 +7,14 @@ use kernel::{Frame, Time};
 use lab_kit::measure::numbers::seconds;
 use lab_kit::view::news::{self, Lasts};
 use widgets::circle::Place;
-use widgets::diagram::{Canvas, Colour, Size, label};
+use widgets::diagram::{Canvas, Colour, Label, Size, label};
 use widgets::tag;
 use widgets::tag::Tag;
 
-pub fn headline(frame: &Frame<'_, RateLimiter>, canvas: Canvas) -> Tag {
+/// The height of the latest request's line on a phone.
+pub const SECOND_LINE: f64 = 22.0;
+
+pub fn limit(frame: &Frame<'_, RateLimiter>, canvas: Canvas) -> Label {
     let lab = frame.model;
     let servers = match lab.mistake {
         _ if frame.state.lanes.len() == 1 => String::new(),
@@ -25,12 +28,17 @@ pub fn headline(frame: &Frame<'_, RateLimiter>, canvas: Canvas) -> Tag {
         canvas.pick(Place::new(10.0, 11.0), Place::new(1.0, 7.0)),
         format!("Limit: {} in {} s{servers}", lab.limit, lab.window),
     );
+    limit.start().size(size).bold()
+}
+
+pub fn headline(frame: &Frame<'_, RateLimiter>, canvas: Canvas) -> Tag {
+    let size = canvas.pick(Size::Normal, Size::Small);
     let (event, colour) = latest(frame, canvas).unwrap_or(("Press Send".to_owned(), Colour::Soft));
     let event = match canvas.is_wide {
         true => label(Place::new(canvas.width - 10.0, 11.0), event).end(),
-        false => label(Place::new(1.0, 22.0), event).start(),
+        false => label(Place::new(1.0, SECOND_LINE), event).start(),
     };
-    tag!(g).child(limit.start().size(size).bold()).child(event.size(size).bold().colour(colour))
+    tag!(g).child(limit(frame, canvas)).child(event.size(size).bold().colour(colour))
 }
 
 fn latest(frame: &Frame<'_, RateLimiter>, canvas: Canvas) -> Option<(String, Colour)> {

@@ -1,6 +1,7 @@
 //! The picture of the lab: the client's requests over time, and below them what each algorithm made of them.
-//! One algorithm alone also gets a diagram of its servers and its count.
+//! One algorithm alone also gets a diagram of its servers and its count. A few requests by hand are a table.
 
+mod answers;
 mod client;
 mod diagram;
 mod gauge;
@@ -29,11 +30,14 @@ impl View for RateLimiter {
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let canvas = Canvas::of(scene.width);
+        let picture = canvas.svg(frame.model.summary(frame.state));
+        if answers::suits(frame) {
+            return picture.child(answers::draw(frame, canvas)).into();
+        }
         let body = match &frame.state.lanes[..] {
             [lane] => alone(frame, lane, canvas, scene),
             lanes => side_by_side(frame, lanes, canvas, scene),
         };
-        let picture = canvas.svg(frame.model.summary(frame.state));
         picture.child(body).child(headline::headline(frame, canvas)).into()
     }
 
@@ -42,16 +46,20 @@ impl View for RateLimiter {
     }
 }
 
+/// The row of the requests that were sent, and the area of the five algorithms.
+fn rows(canvas: Canvas) -> (Rect, Rect) {
+    let area =
+        canvas.pick(Rect::new(200.0, 96.0, 432.0, 400.0), Rect::new(108.0, 91.0, 198.0, 308.0));
+    (Rect { y: area.y - canvas.pick(62.0, 46.0), height: canvas.pick(58.0, 42.0), ..area }, area)
+}
+
 fn side_by_side(
     frame: &Frame<'_, RateLimiter>,
     lanes: &[Lane],
     canvas: Canvas,
     scene: &Scene,
 ) -> Tag {
-    let area =
-        canvas.pick(Rect::new(200.0, 96.0, 432.0, 400.0), Rect::new(108.0, 84.0, 198.0, 315.0));
-    let sent =
-        Rect { y: area.y - canvas.pick(62.0, 46.0), height: canvas.pick(58.0, 42.0), ..area };
+    let (sent, area) = rows(canvas);
     let timeline = Timeline::new(frame, canvas, area, canvas.pick(4.2, 2.8));
     let lane = |(nth, lane): (usize, &Lane)| {
         let row = area.row(nth, lanes.len(), 0.0);
@@ -62,7 +70,7 @@ fn side_by_side(
             .child(heading(frame, lane, row, canvas))
     };
     let buttons =
-        canvas.pick(Rect::new(52.0, 50.0, 136.0, 32.0), Rect::new(1.0, 42.0, 102.0, 34.0));
+        canvas.pick(Rect::new(52.0, 50.0, 136.0, 32.0), Rect::new(1.0, 48.0, 102.0, 34.0));
     tag!(g, class: "rate-limiter")
         .children(lanes.iter().enumerate().map(lane))
         .child(timeline.sent(sent))
@@ -107,4 +115,15 @@ fn alone(frame: &Frame<'_, RateLimiter>, lane: &Lane, canvas: Canvas, scene: &Sc
         .child(name(sent.bottom() - 8.0, "sent", Colour::Ink))
         .child(name(base - 11.0, "passed", Colour::Ok))
         .child(name(base + 11.0, "refused", Colour::Lost))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn on_a_phone_now_keeps_clear_of_the_headline() {
+        let now = rows(Canvas::NARROW).0.y - timeline::NOW_ABOVE;
+        assert!(now - headline::SECOND_LINE >= Size::Small.line());
+    }
 }

@@ -15,6 +15,9 @@ use widgets::tag::Tag;
 /// Where a column has more requests than this, all columns are bars on one scale, with their numbers.
 const STACK: u64 = 5;
 
+/// The name of the present instant stands so far above the rows.
+pub const NOW_ABOVE: f64 = 7.0;
+
 /// Two windows of the past and half a window of the future, over an area.
 pub struct Timeline<'a> {
     frame: &'a Frame<'a, RateLimiter>,
@@ -65,7 +68,7 @@ impl<'a> Timeline<'a> {
         let at = self.margin().at(0.5, 0.0).moved(0.0, down);
         tag!(g)
             .child(tag!(g).children(self.edges().filter(|edge| *edge >= self.start).map(tick)))
-            .child(label(Place::new(x, top - 7.0), "now").note())
+            .child(label(Place::new(x, top - NOW_ABOVE), "now").note())
             .child(label(at, heading).note().within(width, 3))
     }
 
