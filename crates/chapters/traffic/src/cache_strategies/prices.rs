@@ -8,7 +8,7 @@ pub(super) const TEA: Key = Key(0);
 pub(super) const FIRST_PRICE: u16 = 3;
 /// The price of a write whose user has not chosen one.
 pub(super) const EXAMPLE: u16 = 5;
-pub(super) const PRICE_MAX: u16 = 999;
+pub(super) const PRICE_MAX: u16 = 99;
 
 impl Log {
     /// A version of a key as its price, if it has one: “$5”, or else “v2”.

@@ -29,7 +29,9 @@ fn fault(script: &mut Script) -> Option<String> {
     script.settle()?;
     let frame = script.frame::<CacheStrategies>()?;
     let latest = frame.state.log.0.prices.last();
-    let price = latest.filter(|it| it.0 > 1).map_or(EXAMPLE, |it| (it.1 + 1) % (PRICE_MAX + 1));
+    let price = latest
+        .filter(|it| it.0 > 1)
+        .map_or(EXAMPLE, |it| if it.1 < PRICE_MAX { it.1 + 1 } else { it.1 - 1 });
     let read = Action::Read { key: TEA }.text();
     // Only a miss fetches.
     if frame.model.cache(frame.state, TEA).peek(TEA.0, frame.now).is_some() {

@@ -1,6 +1,6 @@
 //! The picture of single requests over time: their numbered attempts, the queue, and what the server works on.
 
-use super::{FIRST, RETRY, heading, reading};
+use super::{FIRST, RETRY, heading, reading, remark};
 use crate::retry_storm::knobs::RetryStorm;
 use crate::retry_storm::round::{REQUESTS_KEPT, Request, Round, Stretch};
 use kernel::decimal::plain;
@@ -50,6 +50,9 @@ pub fn draw(frame: &Frame<'_, RetryStorm>, canvas: Canvas) -> Tag {
     let tick = TICKS.into_iter().find(|tick| length <= 6.0 * tick).unwrap_or(length / 4.0);
     let size = canvas.pick(Size::Normal, Size::Small);
     let chart = Chart { frame, round, canvas, area, axis, start, size };
+    if round.requests.is_empty() && !round.has_pause {
+        return tag!(g).child(chart.title()).child(system(canvas));
+    }
     let band = |(y, height)| Rect { y, height, ..area };
     let clients = band(canvas.pick((86.0, 264.0), (60.0, 216.0)));
     let slots =
@@ -64,12 +67,12 @@ pub fn draw(frame: &Frame<'_, RetryStorm>, canvas: Canvas) -> Tag {
         .child(chart.queue(band(canvas.pick((364.0, 50.0), (292.0, 38.0)))))
         .child(chart.server(band(canvas.pick((424.0, 36.0), (338.0, 28.0)))))
         .child(chart.key())
-        .maybe(round.requests.is_empty().then(|| system(clients, canvas)))
 }
 
 /// The way of a request, until the first one takes its place.
-fn system(area: Rect, canvas: Canvas) -> Tag {
-    let (side, place) = (canvas.pick(64.0, 38.0), |nth: usize| area.column(nth, 3, 0.0).centre());
+fn system(canvas: Canvas) -> Tag {
+    let area = canvas.rect();
+    let (side, place) = (canvas.pick(80.0, 50.0), |nth: usize| area.column(nth, 3, 0.0).centre());
     let parts = [(Icon::Client, "clients"), (Icon::Queue, "queue"), (Icon::Server, "server")];
     let part = |(nth, (shape, name)): (usize, (Icon, &str))| {
         let way = |from: Place| {
@@ -78,7 +81,7 @@ fn system(area: Rect, canvas: Canvas) -> Tag {
         tag!(g)
             .maybe(nth.checked_sub(1).map(|before| arrow(way(place(before)))))
             .child(icon(shape, place(nth), side))
-            .child(label(place(nth).moved(0.0, side / 2.0 + 14.0), name).bold().halo())
+            .child(label(place(nth).moved(0.0, side / 2.0 + 14.0), name).bold())
     };
     tag!(g).children(parts.into_iter().enumerate().map(part))
 }
@@ -207,18 +210,28 @@ impl Chart<'_> {
             let (colour, fill) = match job.is_in_time {
                 Some(true) => (Colour::Ok, Fill::Solid),
                 Some(false) => (Colour::Lost, Fill::Tint),
-                None => (Colour::Soft, Fill::Outline),
+                None if job.to != Time::END => (Colour::Soft, Fill::Outline),
+                None if self.frame.state.is_awaited(job.it) => (Colour::Ok, Fill::Dashed),
+                None => (Colour::Lost, Fill::Dashed),
             };
+            // A job has its usual length from the start, so that a run that stops there shows it.
+            let usual = (job.from + self.frame.model.work).max(self.frame.now);
+            let to = if job.to == Time::END { usual } else { job.to };
             let number = job.it.id.request.to_string();
             let names = [&*["request ", &number].concat(), &["#", &number].concat(), &number];
-            tile(&names, self.span(job.from, job.to, row), colour, fill)
+            tile(
+                &names,
+                self.axis.span(job.from.as_secs_f64()..to.as_secs_f64(), row.y, row.height),
+                colour,
+                fill,
+            )
         };
         tag!(g).child(self.name(row, "server".into(), "works on".into(), Colour::Soft)).child(
             tag!(g).children(self.round.jobs.iter().filter(|it| it.to > self.start).map(job)),
         )
     }
 
-    /// What the signs mean, once they are in the picture.
+    /// What goes wrong, and what the signs mean.
     fn key(&self) -> Tag {
         let wasted = self.round.counts(self.frame.state.history.0.total).wasted;
         let attempts = self.round.requests.iter().flat_map(|request| &request.attempts);
@@ -234,12 +247,16 @@ impl Chart<'_> {
             false => "",
         };
         let bars = line(0.0, ["Each bar is one attempt.", cross].concat()).colour(Colour::Soft);
-        let late = line(
-            1.0,
-            format!("Wasted work: {} that nobody waited for", counted(wasted, "attempt")),
-        );
+        let state = self.frame.state;
+        let remark = if state.calls.is_empty() && state.server.serving.is_empty() {
+            let late =
+                format!("Wasted work: {} that nobody waited for", counted(wasted, "attempt"));
+            (wasted > 0).then(|| line(1.0, late).colour(Colour::Lost))
+        } else {
+            remark::words(self.frame).map(|words| line(1.0, words).colour(Colour::Lock))
+        };
         tag!(g)
-            .maybe((wasted > 0).then(|| late.bold().colour(Colour::Lost)))
+            .maybe(remark.map(|it| it.bold()))
             .maybe((!self.round.requests.is_empty()).then_some(bars))
     }
 }
