@@ -32,6 +32,7 @@ impl Lab for IndexPages {
         ),
     };
     const KNOBS: &'static [Knob] = KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] =
         &[("split", &["in the middle", "at the right edge", "share with neighbours"])];
     const SMALL: Option<lab_kit::check::Small> = Some(lab_kit::check::Small {
@@ -43,7 +44,7 @@ impl Lab for IndexPages {
     });
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Memory", &["four-keys", "everything-fits", "an-index-beside-it"]),
+        ("Keys and memory", &["one-tree", "four-keys", "everything-fits", "an-index-beside-it"]),
         ("Splits", &["always-in-the-middle", "neighbours-share", "a-little-late"]),
         ("Small and large", &["every-order", "a-busy-table", "a-hundred-thousand"]),
     ];
@@ -61,7 +62,8 @@ impl Lab for IndexPages {
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("shrink the pool to six pages", "Which keys must wait for the disk?");
-    const USAGE: Usage = Usage::of(&["insert:100", "look-up:recent"]);
+    const USAGE: Usage =
+        super::one_tree::STEPS.with(Usage::of(&["next|insert:100", "random|look-up:recent"]));
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const FAMILIES: &'static [&'static [&'static str]] = FAMILIES;

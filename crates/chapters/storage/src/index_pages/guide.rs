@@ -205,7 +205,7 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "four-keys",
+    preset: "one-tree",
     knob: "pool",
     tested_by: &[
         (FOUND, &[Seen("A page is split")]),
@@ -224,6 +224,6 @@ pub(super) const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
-    paced: &["every-order"],
+    paced: &["one-tree", "every-order"],
     ..lesson::GUIDE
 };

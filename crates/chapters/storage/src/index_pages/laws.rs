@@ -9,11 +9,12 @@ use kernel::{Bag, Holds, Law};
 pub(super) const FOUND: &str = "Every row is found by its key";
 pub(super) const EDGE: &str = "With edge splits, ascending keys halve no page";
 
+pub(super) const SPLIT: &str = "A page is split";
 pub(super) const READ: &str = "A page is read from disk";
 
 pub(super) const LAWS: &[Law<IndexPages>] = &[
     Law::always_told(FOUND, found),
-    Law::sometimes_told("A page is split", |_, _, facts| {
+    Law::sometimes_told(SPLIT, |_, _, facts| {
         seen(facts, |work| work.edge_splits + work.inner_splits > 0)
     }),
     Law::always_told(EDGE, edge),

@@ -30,6 +30,7 @@ mod laws;
 mod lesson_tests;
 mod metrics;
 pub mod model;
+mod one_tree;
 pub mod predict;
 mod presets;
 mod questions;

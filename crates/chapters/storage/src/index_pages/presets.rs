@@ -33,4 +33,7 @@ lab_kit::presets! { super::setup::KNOBS;
          try all 40,320 orders.",
         &[(10, 5_000_000, "look-up:any"), (11, 6_000_000, "look-up:recent"),
           (12, 7_000_000, "rebuild")];
+    "one-tree", "One tree, your keys", "split=middle&by-hand=on&seed=7",
+        "The leaves hold the sorted keys, and the root leads to the right leaf. Insert 42: its \
+         leaf is full already. Then find a key, or scan a range such as 20-60.";
 }

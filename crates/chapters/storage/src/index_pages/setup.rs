@@ -74,6 +74,8 @@ kernel::knobs! {
         /// Another column of each row has an index too. Its entries hold the row’s key, so longer
         /// keys make it larger.
         minor index: bool = 0, Range::Switch, "secondary index";
+        /// No row comes by itself. The picture is one small tree with your keys.
+        minor by_hand: bool = 0, Range::Switch, "one tree, by hand";
     }
 }
 
@@ -85,7 +87,7 @@ impl Setup {
     /// # Errors
     /// When a page would hold too few rows; the sentence says what would be right.
     pub(super) fn of(knobs: &[i64]) -> Result<Setup, String> {
-        let set = Values::try_read(knobs)?;
+        let set = Values::try_read(&lab_kit::steps::Second::completed(knobs, KNOBS))?;
         let split = SPLITS[(set.split as usize).min(SPLITS.len() - 1)];
         let setup = Setup {
             page_bytes: 128 << set.page,

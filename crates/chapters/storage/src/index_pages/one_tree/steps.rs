@@ -1,0 +1,175 @@
+//! The three steps of *Play*: insert a key, let the tree outgrow its memory, and ask whether an insert needs the disk.
+
+use super::words::{Action, Request};
+use super::{KEY_MAX, KEYS_MAX, Key, OneTree, PAGE_KEYS, Phase, State, Trip};
+use kernel::{Machine, Tone};
+use lab_kit::measure::numbers::{counted, list};
+use lab_kit::steps::{Field, Outcome, Script, Second, Steps, facts, frame};
+
+pub const STEPS: Steps = Steps {
+    fields: &[Field {
+        label: "Your key",
+        example: "42",
+        buttons: &[
+            ("Insert", |key| action("put:", key, "")),
+            ("Find", |key| action("find:", key, "")),
+            ("Scan", |keys| action("scan:", keys, ", or a range such as 20-60")),
+        ],
+    }],
+    second: Some(Second::of::<OneTree>()),
+    script: Some("four-keys"),
+    ..Steps::new(outcome, fault, "evict")
+};
+
+fn action(verb: &str, value: &str, more: &str) -> Result<String, String> {
+    let action = Action::read(&[verb, value].concat()).map(Action::text);
+    action.ok_or_else(|| format!("Type a whole number from 0 to {KEY_MAX}{more}."))
+}
+
+fn state(script: &Script) -> Option<&State> {
+    script.frame::<OneTree>().map(|frame| frame.state)
+}
+
+/// Memory keeps one path and two more pages. Then a key comes whose leaf is on disk.
+fn fault(script: &mut Script) -> Option<String> {
+    let play = |script: &mut Script, action: Action| {
+        script.act(&action.text())?;
+        script.settle()
+    };
+    script.settle()?;
+    let room = |state: &State| u32::from(state.tree.height()) + 2;
+    while state(script).is_some_and(|it| it.tree.pages() <= room(it)) {
+        play(script, Action::Next).or_else(|| play(script, Action::Random))?;
+    }
+    let room = room(state(script)?);
+    let shrinks = state(script)?.pool.room() > room;
+    if shrinks {
+        play(script, Action::Pool(room))?;
+    }
+    let state = state(script)?;
+    let is_on_disk = |key: &Key| state.is_on_disk(state.tree.leaf_of(*key));
+    // A split would distract from the disk.
+    let would_split = |key: &Key| state.keys_of(state.tree.leaf_of(*key)).len() == PAGE_KEYS;
+    let free = state.free_keys().into_iter().rev().filter(is_on_disk).min_by_key(would_split);
+    let request = match free.filter(|_| !state.is_full()) {
+        Some(key) => Request::Insert(key),
+        None => Request::Find(state.keys.iter().copied().find(is_on_disk)?),
+    };
+    script.act(&Action::Ask(request).text())?;
+    Some(match shrinks {
+        true => format!("Shrink the memory to {room} pages"),
+        false => request.words() + ", whose leaf is on disk",
+    })
+}
+
+fn outcome(machine: &dyn Machine) -> Option<Outcome> {
+    let frame = frame::<OneTree>(machine)?;
+    let Some(trip) = &frame.state.trip else {
+        return Some(Outcome::of_change(&facts(&frame).next()?.said(), "Insert a key."));
+    };
+    Some(of_trip(frame.state, trip).marking(trip.request.words()))
+}
+
+fn of_trip(state: &State, trip: &Trip) -> Outcome {
+    let key = trip.request.key();
+    let (tone, text) = match trip.phase {
+        Phase::Reading | Phase::Overflowing => {
+            return Outcome::pending(&format!("The keys in each page lead {key} to its leaf."));
+        }
+        Phase::Duplicate => (
+            Tone::Wait,
+            format!(
+                "Key {key} was not inserted, because its leaf has it already. A primary key is unique."
+            ),
+        ),
+        Phase::NoRoom => (
+            Tone::Wait,
+            format!(
+                "Key {key} was not inserted, because this picture ends at {KEYS_MAX} keys. “Empty the tree” is under More faults."
+            ),
+        ),
+        _ if !trip.from_disk.is_empty() => (Tone::Lost, slowed(state, trip)),
+        Phase::Answered => (Tone::Ok, answered(state, trip)),
+        Phase::Inserted | Phase::Shared => (Tone::Ok, inserted(state, trip)),
+    };
+    Outcome::new(tone, &text)
+}
+
+fn inserted(state: &State, trip: &Trip) -> String {
+    let key = trip.request.key();
+    let Some((leaf, top)) = trip.splits.first().zip(trip.splits.last()) else {
+        let how = match trip.phase {
+            Phase::Shared => {
+                "Its leaf was full, and passed keys to a neighbour instead of splitting."
+            }
+            _ if state.keys.last() == Some(&key) && state.tree.height() > 1 => {
+                "The largest key always goes to the last leaf, so ascending keys need few pages in memory."
+            }
+            _ => "Its leaf had room, so no other page changed.",
+        };
+        return format!("Key {key} is inserted. {how}");
+    };
+    let (copied, moved) = (leaf.separator, top.separator);
+    let then = match (top.is_leaf, top.is_root) {
+        (true, false) => format!("The parent got a copy of {copied}, which leads to the new leaf."),
+        (true, true) => {
+            format!("A new root got a copy of {copied}, so the tree is one level higher.")
+        }
+        (false, true) => {
+            format!(
+                "The root split too: {moved} moved up into a new root, and the tree is one level higher."
+            )
+        }
+        (false, false) => {
+            format!("Its parent was full and split too, so {moved} moved further up.")
+        }
+    };
+    format!("Key {key} is inserted. Its leaf was full, and split. {then}")
+}
+
+/// What a request has found or done.
+fn result(state: &State, request: Request) -> String {
+    match request {
+        Request::Insert(key) => format!("Key {key} is inserted"),
+        Request::Find(key) if state.has(key) => format!("Key {key} is found"),
+        Request::Find(key) => format!("Key {key} is not in the tree"),
+        Request::Scan(from, to) => {
+            let keys = Vec::from_iter(state.range(from, to).iter().map(Key::to_string));
+            let keys = if keys.is_empty() { "no key".to_owned() } else { list(&keys) };
+            format!("The scan from {from} to {to} found {keys}")
+        }
+    }
+}
+
+fn answered(state: &State, trip: &Trip) -> String {
+    let (result, height) = (result(state, trip.request), usize::from(state.tree.height()));
+    match (trip.request, trip.read - height) {
+        (Request::Scan(..), 0) => {
+            format!("{result}. The scan went down once, and needed only one leaf.")
+        }
+        (Request::Scan(..), links) => {
+            let links = counted(links as u32, "link");
+            format!(
+                "{result}. The scan went down once, and then followed {links} from leaf to leaf."
+            )
+        }
+        _ => {
+            let pages = counted(state.tree.pages(), "page");
+            format!("{result}. The lookup read {height} of {pages}: one on each level.")
+        }
+    }
+}
+
+fn slowed(state: &State, trip: &Trip) -> String {
+    let written = match trip.to_disk.len() {
+        0 => String::new(),
+        pages => [" and ", &counted(pages as u32, "write")].concat(),
+    };
+    format!(
+        "{}. That took {} from disk{written}, because only {} of {} pages fit in memory.",
+        result(state, trip.request),
+        counted(trip.from_disk.len() as u32, "slow read"),
+        state.pool.room(),
+        state.tree.pages(),
+    )
+}
