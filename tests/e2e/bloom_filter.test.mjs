@@ -13,7 +13,8 @@ test("the picture follows a typed name, and the link keeps its sign-up", async (
   await openLab(page, site, "filled=on&visitors=off&seed=fbb2e1&story=off", "bloom-filter");
   const stage = page.locator(".stage");
   const shows = (text) => stage.locator("svg").getByText(text, { exact: true }).waitFor();
-  const field = stage.getByLabel("User name");
+  const field = page.getByLabel("A name that signs up");
+  await field.clear();
   await field.pressSequentially("Zoe");
   await shows("zoe is free, for sure");
   await field.fill("mia");
@@ -22,7 +23,7 @@ test("the picture follows a typed name, and the link keeps its sign-up", async (
   assert.deepEqual(await violations(page, ".stage"), []);
 
   await field.fill("<b>zoë & co");
-  await stage.getByRole("button", { name: "Sign up" }).click();
+  await page.locator("[data-step=use]").getByRole("button", { name: "Sign up", exact: true }).click();
   await shows("<b>zoë & co signs up");
   await page.waitForURL(/cues=/);
   await page.reload();

@@ -39,6 +39,8 @@ lab_kit::presets! { Settings::KNOBS;
         "Two writers read the same word, and each writes its own copy back.";
     "trust-filter", "“Perhaps” as “taken”", "mistake=trust-filter&filled=on&seed=fbb2e1",
         "The server never asks the database, so a false positive refuses a free name.";
+    "by-hand", "Your own names", "visitors=off&seed=fbb2e1",
+        "The filter is empty: all 32 bits are 0. Sign up alice, and see which bits become 1. Then ask for bob.";
 }
 
 const SMALL: Small = Small {
@@ -170,7 +172,7 @@ impl Lab for BloomFilter {
     )];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Small filters", &["eight-names", "too-full", "too-many-hashes", "counting"]),
+        ("Small filters", &["by-hand", "eight-names", "too-full", "too-many-hashes", "counting"]),
         ("Large filters", &["million", "blocked"]),
         ("Mistakes", &["clear-bits", "wrap", "race", "trust-filter"]),
     ];
@@ -184,7 +186,7 @@ impl Lab for BloomFilter {
     const FIRST_TRY: (&'static str, &'static str) =
         ("delete a name", "Is each other name still found?");
     const FIRST_TRY_AFTER: Option<&'static str> = Some("ann is taken");
-    const USAGE: Usage = Usage::of(&["sign-up ", "ask "]);
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&[]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const SMALL: Option<Small> = Some(SMALL);
     const COVERAGE: Coverage = COVERAGE;

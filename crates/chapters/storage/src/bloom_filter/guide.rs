@@ -206,7 +206,7 @@ pub const SCENARIO: Scenario =
     Scenario::new("names writers filled visitors", &[Work::Count(REPLIES)]);
 
 pub(super) const PLAY: Play = Play {
-    preset: "eight-names",
+    preset: "by-hand",
     knob: "bits",
     tested_by: &[
         (
@@ -236,6 +236,6 @@ pub const GUIDE: Guide = Guide {
             "A plain bit is cleared for both names, and bob is called free.",
         ),
     }],
-    paced: &[],
+    paced: &["by-hand"],
     ..lesson::GUIDE
 };

@@ -20,6 +20,7 @@ mod sabotage;
 mod scenarios;
 mod server;
 mod state;
+mod steps;
 #[cfg(feature = "view")]
 mod view;
 mod words;

@@ -4,7 +4,7 @@ use super::knobs::{BloomFilter, Kind, Mistake};
 use super::names::Name;
 use super::state::{State, Step};
 use super::words::{Action, Event, Fact};
-use super::{laws, rates, sabotage};
+use super::{laws, rates, sabotage, steps};
 use kernel::{Class, Cx, Figure, Law, Model, Row, Said, Search, Span};
 
 /// The time between two visitors.
@@ -120,8 +120,8 @@ impl Model for BloomFilter {
         action.text()
     }
 
-    fn read_action(&self, _: &State, text: &str) -> Option<Action> {
-        Action::read(text)
+    fn read_action(&self, state: &State, text: &str) -> Option<Action> {
+        Action::read(text).or_else(|| steps::read_action(state, text))
     }
 
     fn figures(&self, state: &State) -> Vec<Figure> {

@@ -60,7 +60,6 @@ pub enum Step {
 
 /// A change of a slot, and the name whose sign-up or removal made it.
 #[derive(Clone, Debug)]
-#[cfg_attr(not(feature = "view"), expect(dead_code, reason = "the picture reads it"))]
 pub struct Change {
     pub slot: u32,
     pub from: u8,

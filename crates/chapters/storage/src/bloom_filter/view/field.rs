@@ -5,6 +5,7 @@ use crate::bloom_filter::knobs::BloomFilter;
 use crate::bloom_filter::names::Name;
 use crate::bloom_filter::state::State;
 use crate::bloom_filter::words::Action;
+use gloo::events::EventListener;
 use kernel::Model;
 use lab_kit::web::browser::command_key;
 use std::rc::Rc;
@@ -38,19 +39,27 @@ pub enum Msg {
 }
 
 /// The picture with its field.
-#[derive(Default)]
 pub struct Stage {
     text: String,
     /// While the field has the focus, the picture stays with its name.
     has_focus: bool,
+    /// The picture also follows the fields of the first step.
+    _listeners: [EventListener; 2],
 }
 
 impl Component for Stage {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Stage {
-        Stage::default()
+    fn create(ctx: &Context<Self>) -> Stage {
+        let listen = |kind, msg: fn(String) -> Msg| {
+            let link = ctx.link().clone();
+            EventListener::new(&gloo::utils::document(), kind, move |event| {
+                step_text(event).into_iter().for_each(|text| link.send_message(msg(text)));
+            })
+        };
+        let _listeners = [listen("input", Msg::Typed), listen("focusout", |_| Msg::Focus(false))];
+        Stage { text: String::new(), has_focus: false, _listeners }
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
@@ -88,10 +97,7 @@ impl Component for Stage {
 impl Stage {
     fn field(&self, ctx: &Context<Self>) -> Tag {
         let (Props { model, state, act, canvas, .. }, link) = (ctx.props(), ctx.link());
-        let name = Name::read(&self.text);
-        let (ask, change) =
-            (name.clone().map(Action::Ask), name.map(|name| model.toggle(state, name)));
-        let verb = if matches!(change, Some(Action::Remove(_))) { "Remove" } else { "Sign up" };
+        let [ask, sign_up, remove] = actions(&self.text);
         let doing = |action: Option<Action>| {
             let (text, act) =
                 (action.filter(|it| model.accepts(state, it)).map(|it| it.text()), act.clone());
@@ -124,6 +130,31 @@ impl Stage {
             .on(Rc::new(onfocusout::Wrapper::new(link.callback(|_| Msg::Focus(false)))))
             .child(input.value(self.text.clone().into()).typed(link.callback(typed)).pressed(enter))
             .child(button("Ask", ask))
-            .child(button(verb, change))
+            .child(button("Sign up", sign_up))
+            .child(button("Remove", remove))
+    }
+}
+
+/// The action of each button. None depends on the state, or a double click would undo its first click.
+fn actions(text: &str) -> [Option<Action>; 3] {
+    [Action::Ask, Action::SignUp, Action::Remove].map(|action| Name::read(text).map(action))
+}
+
+/// The text of a field of the first step, after an event in it.
+fn step_text(event: &Event) -> Option<String> {
+    let field = event.target_dyn_into::<HtmlInputElement>()?;
+    field.id().starts_with("own-field").then(|| field.value())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kernel::Deed;
+
+    #[test]
+    fn a_second_press_on_sign_up_does_nothing() {
+        let mut run = lab_kit::testing::entry::<BloomFilter>().run("eight-names").unwrap();
+        let mut press = || run.take(Deed::Say(actions("alice")[1].as_ref().unwrap().text().into()));
+        assert!(press().is_ok() && press().is_err());
     }
 }
