@@ -20,6 +20,7 @@ lab_kit::presets! { Knobs::KNOBS;
     "everything", "Everything differs", "keys=16&missed=16&seed=1", "No range is ruled out. A plain copy would be cheaper.";
     "big-leaves", "Big leaves", "depth=15&seed=1", "The tree is 32 times smaller. One missed write costs 32 keys.";
     "xor", "Hashes without keys", "keys=16&missed=3&mistake=xor&seed=1", "The hashes leave out the keys. Two equal changes get the same hash, and cancel under XOR.";
+    "by-hand", "Change a key, then compare", "keys=8&by-hand=on&seed=1", "Two replicas have the same eight keys, so all their hashes are equal. Change key 5 at A, and watch which hashes change.";
 }
 
 const RANDOM: &str = "It needs missed writes at random keys, and trees without a mistake.";
@@ -126,9 +127,14 @@ impl Lab for Merkle {
     };
     const PICTURE: &'static str = "A Merkle tree halves the range until one key is left.";
     const KNOBS: &'static [Knob] = Knobs::KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] =
         &[("mistake", &["none", "XOR without keys", "cached tree"])];
     const PRESETS: &'static [Preset] = PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Finding differences", &["by-hand", "small", "million", "anywhere", "neighbours"]),
+        ("Costs and mistakes", &["everything", "big-leaves", "xor"]),
+    ];
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "few-hashes",
         "Twice the keys need one more level, and a level costs two hashes. A thousand times the keys \
@@ -144,7 +150,7 @@ impl Lab for Merkle {
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("flip a bit on replica B", "Does the next repair find the key?");
-    const USAGE: Usage = Usage::of(&["write "]);
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&["compare|write "]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const FORMULAS: &'static [Formula] = FORMULAS;
     const TRIALS: &'static [Trial] = TRIALS;

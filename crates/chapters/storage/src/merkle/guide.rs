@@ -151,7 +151,7 @@ const CHALLENGES: &[Challenge] = &[
 pub const SCENARIO: Scenario = Scenario::new("missed keys neighbours", &[Work::Seen(REPAIRED)]);
 
 pub(super) const PLAY: Play = Play {
-    preset: "small",
+    preset: "by-hand",
     knob: "missed",
     tested_by: &[(SOUND, &[Seen("Equal hashes rule a range out")]), (THRIFTY, &[Seen(REPAIRED)])],
 };
@@ -171,6 +171,6 @@ pub const GUIDE: Guide = Guide {
             "The cached tree knows only of writes. The roots are equal, and the damaged key stays.",
         ),
     }],
-    paced: &["small", "everything", "xor"],
+    paced: &["by-hand", "small", "everything", "xor"],
     ..lesson::GUIDE
 };

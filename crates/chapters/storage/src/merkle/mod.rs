@@ -17,6 +17,7 @@ mod questions;
 mod real;
 #[cfg(test)]
 mod scenarios;
+mod steps;
 #[cfg(test)]
 mod tests;
 pub mod tree;

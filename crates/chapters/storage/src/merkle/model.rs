@@ -27,6 +27,8 @@ kernel::knobs! {
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// Whether the missed writes go to neighbouring keys.
         minor neighbours: bool = 0, Switch, "Neighbouring keys";
+        /// The replicas have eight keys, and begin equal. A repair begins when you compare them.
+        minor by_hand: bool = 0, Switch, "Compare by hand";
     }
 }
 
@@ -108,6 +110,13 @@ pub struct State {
 }
 
 impl State {
+    /// Two equal replicas with these values.
+    pub(super) fn holding(values: &[u32]) -> State {
+        let entry =
+            |(key, value): (u32, &u32)| Entry { key, written: [*value; 2], is_flipped: false };
+        State { entries: (0..).zip(values).map(entry).collect(), ..State::default() }
+    }
+
     fn entry(&mut self, key: u32) -> &mut Entry {
         let at = self.entries.binary_search_by_key(&key, |it| it.key).unwrap_or_else(|at| {
             self.entries.insert(at, Entry { key, ..Entry::default() });
@@ -123,7 +132,13 @@ impl State {
 
 impl Merkle {
     pub(super) fn new(knobs: &[i64]) -> Merkle {
-        let mut knobs = Knobs::read(knobs);
+        Merkle::with_keys(knobs, None)
+    }
+
+    /// The same with a number of keys in place of the parameter’s.
+    pub(super) fn with_keys(knobs: &[i64], keys: Option<u32>) -> Merkle {
+        let mut knobs = Knobs::read(&lab_kit::steps::Second::completed(knobs, Knobs::KNOBS));
+        knobs.keys = keys.unwrap_or(knobs.keys);
         knobs.missed = knobs.missed.min(knobs.keys);
         let depth = knobs.depth.min(knobs.keys.next_power_of_two().ilog2());
         Merkle { shape: Shape { depth, stride: knobs.children + 1 }, knobs, seed: 0 }
@@ -157,6 +172,11 @@ impl Merkle {
             let key = if state.entry(key).written[0] > 0 { last } else { key };
             state.entry(key).written[0] += 1;
         }
+    }
+
+    /// The trees that A and B would build now.
+    pub(super) fn trees(&self, state: &State) -> [Tree; 2] {
+        [0, 1].map(|side| self.tree(state, side))
     }
 
     fn tree(&self, state: &State, side: usize) -> Tree {
@@ -200,10 +220,11 @@ pub const THRIFTY: &str = "Only keys that differ are sent";
 pub const REPAIRED: &str = "A key is repaired";
 
 const LAWS: &[Law<Merkle>] = &[
-    Law::at_rest(FOUND, |_, state: &State, _| {
+    Law::at_rest(FOUND, |lab: &Merkle, state: &State, _| {
+        // By hand, a change can wait for its repair.
         state
             .differing()
-            .next()
+            .find(|_| !(lab.knobs.by_hand && state.is_dirty))
             .map_or(Ok(()), |key| Err(format!("key {key} still differs").into()))
     }),
     Law::always(SOUND, |lab: &Merkle, state: &State, _| {
@@ -258,7 +279,7 @@ impl Model for Merkle {
                 Event::Build
             }
             Event::Build => {
-                state.trees = Some(Rc::new([0, 1].map(|side| self.tree(state, side))));
+                state.trees = Some(Rc::new(self.trees(state)));
                 state.wanted = state.differing().collect();
                 (state.descent, state.sent, state.is_dirty) = (Descent::default(), 0, false);
                 cx.tell(Fact::Built);

@@ -1,6 +1,7 @@
 //! The descent. A small tree is drawn whole. Of a large one, each row zooms into a node of the row above.
 
 pub(super) mod nodes;
+mod rise;
 mod whole;
 mod zoomed;
 
@@ -27,19 +28,37 @@ impl View for Merkle {
     }
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        let (lab, state, canvas) = (frame.model, frame.state, Canvas::of(scene.width));
+        let (lab, canvas) = (frame.model, Canvas::of(scene.width));
+        let renewed = renewed(lab, frame.state);
+        let state = renewed.as_ref().unwrap_or(frame.state);
+        let latest = lab_kit::steps::facts(frame).find_map(super::steps::change_of);
+        let has_flip = latest.is_some_and(|(key, is_flip)| is_flip && state.wanted.contains(&key));
         let drawn = match lab.knobs.keys {
             ..=WHOLE_MAX => whole::draw(lab, state, canvas, &scene.hand.act),
             _ => zoomed::draw(lab, state, canvas),
         };
-        let picture = tag!(g, class: "merkle").child(header(lab, state, canvas)).child(drawn);
+        let picture =
+            tag!(g, class: "merkle").child(header(lab, state, has_flip, canvas)).child(drawn);
         canvas.svg(lab.summary(state)).child(picture).into()
     }
 }
 
+/// The state with the hashes of the present values, where no repair is under way that has compared older ones.
+fn renewed(lab: &Merkle, state: &State) -> Option<State> {
+    let is_over = state.sent > 0 || state.descent.differing().is_empty();
+    let is_before = state.trees.is_none() && (state.is_dirty || lab.knobs.by_hand);
+    (is_before || is_over && state.is_dirty).then(|| State {
+        trees: Some(lab.trees(state).into()),
+        descent: Default::default(),
+        sent: 0,
+        ..state.clone()
+    })
+}
+
 /// How the repair stands, and what it has cost.
-fn header(lab: &Merkle, state: &State, canvas: Canvas) -> Tag {
+fn header(lab: &Merkle, state: &State, has_flip: bool, canvas: Canvas) -> Tag {
     let ((words, colour), middle) = (headline(lab, state), canvas.width / 2.0);
+    let words = if has_flip { words.replace("Repaired", "Flipped bit repaired") } else { words };
     let words =
         label(Place::new(middle, canvas.pick(22.0, 14.0)), words).caption().bold().colour(colour);
     // A large tree on a laptop has these numbers beside it.
@@ -56,7 +75,7 @@ fn headline(lab: &Merkle, state: &State) -> (String, Colour) {
     let (left, descent) = (state.differing().count() as u32, &state.descent);
     let differ = things(left, "key differs", "keys differ");
     let is_over = state.sent > 0 || descent.differing().is_empty();
-    if descent.levels.is_empty() || is_over && state.is_dirty {
+    if descent.levels.is_empty() {
         return match left {
             0 => ("The replicas are equal".to_owned(), Colour::Ink),
             _ => (differ + ", and B does not know", Colour::Lost),
@@ -90,6 +109,20 @@ mod tests {
         run.advance(kernel::Time::END, 200);
         let frame = kernel::World::<Merkle>::frame(run.machine(), run.playhead().at).unwrap();
         headline(frame.model, frame.state).0
+    }
+
+    #[test]
+    fn a_write_after_a_repair_shows_the_new_hashes_up_to_the_root() {
+        use lab_kit::guide::Go::{Do, Rest};
+        let driver = lab_kit::testing::Driver::<Merkle>::NEW;
+        let run = driver.play("small", &[Rest, Do("write 11")]);
+        let shown = driver.look(&run, renewed).unwrap();
+        let [a, b] = &*shown.trees.unwrap();
+        assert!(shown.descent.levels.is_empty() && shown.sent == 0);
+        assert!(
+            (0..5)
+                .all(|level| a.hash(level, 11 >> (4 - level)) != b.hash(level, 11 >> (4 - level)))
+        );
     }
 
     #[test]

@@ -57,19 +57,22 @@ impl Nodes<'_> {
         }
     }
 
+    /// The place of a node, where the whole tree stands in a room with nodes of a height.
+    pub fn place(&self, room: Rect, high: f64, level: usize, node: u32) -> Rect {
+        let span = room.column(node as usize, self.shape.nodes(level) as usize, 0.0);
+        let y = room.y + (room.height - high) * level as f64 / (self.shape.levels() - 1) as f64;
+        Rect::around(
+            Place::new(span.centre().x, y + high / 2.0),
+            (span.width - 4.0).min(100.0),
+            high,
+        )
+    }
+
     /// The whole tree in a room, with nodes of a height. A shade lies over all that an equal hash rules out.
     pub fn tree(&self, room: Rect, high: f64) -> Tag {
         let (shape, last) = (self.shape, self.shape.levels() - 1);
         let span = |level, node| room.column(node as usize, shape.nodes(level) as usize, 0.0);
-        let place = |level, node| {
-            let (span, y) =
-                (span(level, node), room.y + (room.height - high) * level as f64 / last as f64);
-            Rect::around(
-                Place::new(span.centre().x, y + high / 2.0),
-                (span.width - 4.0).min(100.0),
-                high,
-            )
-        };
+        let place = |level, node| self.place(room, high, level, node);
         let (mut nodes, mut shades, mut edges) =
             (tag!(g), String::new(), [String::new(), String::new()]);
         for (level, node) in

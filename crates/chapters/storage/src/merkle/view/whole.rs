@@ -1,8 +1,10 @@
 //! A small tree, above the values of both replicas.
 
 use super::nodes::Nodes;
+use super::rise;
 use crate::merkle::model::{Action, Merkle, State};
 use lab_kit::measure::numbers::things;
+use lab_kit::view::pick::{Hear, press, rove};
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Icon, Rect, Size, Tile, arrow, icon, label};
 use widgets::way::Way;
@@ -19,41 +21,48 @@ pub fn draw(lab: &Merkle, state: &State, canvas: Canvas, act: &Callback<String>)
         Nodes { shape: lab.shape, levels: &state.descent.levels, trees: state.trees.as_deref() };
     let high = canvas.pick(42.0, 36.0);
     let (keys, last) = (lab.knobs.keys, lab.shape.levels() - 1);
+    let entry = |key| state.entries.iter().find(|it| it.key == key).copied().unwrap_or_default();
+    // A key stands below its leaf.
+    let place = |side: usize, key: u32| {
+        let leaf = lab.node(last, key);
+        let (span, shared) = (
+            rows[side].column(leaf as usize, lab.shape.nodes(last) as usize, 0.0),
+            lab.range(last, leaf),
+        );
+        span.column((key - shared.start) as usize, shared.len(), 0.0)
+            .inset(canvas.pick(2.0, 1.0), 0.0)
+    };
+    let is_sent = |key| {
+        state.sent > 0
+            && !entry(key).differs()
+            && state.descent.differing().contains(&lab.node(last, key))
+    };
+    let value = |side: usize, key: u32| {
+        let tile = Tile::new(entry(key).values()[side].to_string())
+            .size(canvas.pick(Size::Large, Size::Normal));
+        let tile = match (entry(key).differs(), is_sent(key)) {
+            (true, _) => tile.colour(Colour::Lost).fill(Fill::Solid),
+            (_, true) => tile.colour(Colour::Ok).fill(Fill::Solid),
+            _ => tile.fill(Fill::Wash),
+        };
+        let action = if side == 0 { Action::Write { key } } else { Action::Flip { key } };
+        tile.draw(place(side, key)).child(button(place(side, key), action, key == 0, act))
+    };
+    let values =
+        |side| rove(tag!(g, class: "value").children((0..keys).map(|key| value(side, key))));
     let key =
         |key: u32| {
-            let entry = state.entries.iter().find(|it| it.key == key).copied().unwrap_or_default();
-            // A key stands below its leaf.
-            let leaf = lab.node(last, key);
-            let (leaves, shared) = (lab.shape.nodes(last) as usize, lab.range(last, leaf));
-            let [a, b] = rows.map(|row| {
-                let span = row.column(leaf as usize, leaves, 0.0);
-                span.column((key - shared.start) as usize, shared.len(), 0.0)
-                    .inset(canvas.pick(2.0, 1.0), 0.0)
-            });
-            let is_sent =
-                state.sent > 0 && !entry.differs() && state.descent.differing().contains(&leaf);
-            let cell = |(side, rect, action): (usize, Rect, Action)| {
-                let tile = Tile::new(entry.values()[side].to_string())
-                    .size(canvas.pick(Size::Large, Size::Normal));
-                let tile = match (entry.differs(), is_sent) {
-                    (true, _) => tile.colour(Colour::Lost).fill(Fill::Solid),
-                    (_, true) => tile.colour(Colour::Ok).fill(Fill::Solid),
-                    _ => tile.fill(Fill::Wash),
-                };
-                let act = act.clone();
-                tile.draw(rect)
-                    .child(tag!(title).text(action.words()))
-                    .on_click(move |_| act.emit(action.text()))
-            };
+            let (a, b) = (place(0, key), place(1, key));
             let way = Way::straight(a.at(0.5, 1.0), b.at(0.5, 0.0));
-            tag!(g, class: if entry.differs() { "value differs" } else { "value" })
-                .child(label(a.at(0.5, 0.0).moved(0.0, -11.0), key.to_string()).note())
-                .children([(0, a, Action::Write { key }), (1, b, Action::Flip { key })].map(cell))
-                .maybe(entry.differs().then(|| {
+            let name = [if lab.knobs.by_hand { "key " } else { "" }, &key.to_string()].concat();
+            tag!(g)
+                .child(tag!(g).child(label(a.at(0.5, 0.0).moved(0.0, -11.0), name).note()))
+                .maybe(entry(key).differs().then(|| {
                     label(way.at(0.5).0, "≠").size(Size::Large).bold().colour(Colour::Lost)
                 }))
-                .maybe(is_sent.then(|| arrow(way).thick().colour(Colour::Ok)))
+                .maybe(is_sent(key).then(|| arrow(way).thick().colour(Colour::Ok)))
         };
+    let has_hashes = lab.knobs.by_hand || state.is_dirty && state.descent.levels.is_empty();
     let replica = |(row, name): (Rect, &str)| {
         let at = row.at(0.0, 0.5);
         tag!(g)
@@ -64,19 +73,29 @@ pub fn draw(lab: &Merkle, state: &State, canvas: Canvas, act: &Callback<String>)
     let notes = canvas.is_wide.then(|| {
         tag!(g)
             .child(note(room.at(0.0, 1.0).moved(-4.0, -high / 2.0), "leaves"))
-            .child(note(store.at(0.0, 0.0).moved(-4.0, -11.0), "key"))
+            .maybe((!lab.knobs.by_hand).then(|| note(store.at(0.0, 0.0).moved(-4.0, -11.0), "key")))
     });
     tag!(g)
         .child(nodes.tree(room, high))
         .child(note(room.at(0.5, 0.0).moved(-58.0, high / 2.0), "root hash"))
-        .children(notes_of(lab, &nodes, room, high))
+        .child(if has_hashes { rise::draw(&nodes, room, high, lab.knobs.by_hand) } else { tag!(g) })
+        .child(tag!(g).children(notes_of(lab, &nodes, room, high, has_hashes)))
         .maybe(notes)
         .children([(rows[0], "A"), (rows[1], "B")].map(replica))
+        .children([0, 1].map(values))
         .children((0..keys).map(key))
 }
 
+/// What makes a value a button. The key *Tab* reaches the first of a row, and the arrow keys reach the others.
+fn button(at: Rect, action: Action, is_first: bool, act: &Callback<String>) -> Tag {
+    let (act, words) = (act.clone(), action.words());
+    let face = tag!(rect, class: "press", role: "button", tabindex: if is_first { "0" } else { "-1" },
+        "aria-label": words.clone(), x: at.x, y: at.y, width: at.width, height: at.height, rx: 6.0);
+    press(face, Hear::new(move |_| act.emit(action.text()))).child(tag!(title).text(words))
+}
+
 /// The keys of each hash that was not compared, and words below each equal hash, as far as there is room.
-fn notes_of(lab: &Merkle, nodes: &Nodes, room: Rect, high: f64) -> Vec<Tag> {
+fn notes_of(lab: &Merkle, nodes: &Nodes, room: Rect, high: f64, has_hashes: bool) -> Vec<Tag> {
     let (shape, last) = (lab.shape, lab.shape.levels() - 1);
     let pitch = (room.height - high) / last as f64;
     let words = |(level, node): (usize, u32)| {
@@ -93,6 +112,7 @@ fn notes_of(lab: &Merkle, nodes: &Nodes, room: Rect, high: f64) -> Vec<Tag> {
                 );
                 words.bold().colour(Colour::Ok).halo()
             }
+            None if has_hashes => return None,
             None if nodes.trees.is_some() && keys.len() > 1 => {
                 let range = format!("{}–{}", keys.start, keys.end - 1);
                 match span.width > 70.0 {
@@ -113,4 +133,18 @@ fn notes_of(lab: &Merkle, nodes: &Nodes, room: Rect, high: f64) -> Vec<Tag> {
         .flat_map(|at| (0..shape.nodes(at)).map(move |node| (at, node)))
         .filter_map(words)
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_value_takes_the_focus() {
+        let driver = lab_kit::testing::Driver::<Merkle>::NEW;
+        let run = driver.run(driver.recipe("small"));
+        let picture =
+            driver.look(&run, |lab, state| draw(lab, state, Canvas::WIDE, &Callback::noop()));
+        assert_eq!(format!("{:?}", yew::Html::from(picture)).matches("tabindex").count(), 32);
+    }
 }
