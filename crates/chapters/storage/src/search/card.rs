@@ -5,7 +5,7 @@ use super::knobs::Settings;
 use super::laws::*;
 use super::lesson::sources::{EXPLAIN, EXPLAIN_6, NEAR_REAL_TIME, RANK_BM25};
 use super::model::{Focus, FullTextSearch, State};
-use super::steps::{Action, named};
+use super::words::{Action, named};
 use super::{guide, lesson};
 use kernel::Knob;
 use kernel::sweep::Length;
@@ -40,6 +40,8 @@ lab_kit::presets! { Settings::KNOBS;
         "The example of the Python library rank_bm25.";
     "explain", "Elasticsearch’s example", "texts=explain&operator=or",
         "These texts have the word counts of the examples in Elasticsearch’s manual.";
+    "by-hand", "Your own search", "by-hand=on&seed=1",
+        "Six texts are in the index: each word lists the texts that have it. Search for Thai soup, or add a text of your own.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -138,7 +140,7 @@ const FORMULAS: &[Formula] = &[Formula {
 }];
 
 fn mean_wait(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
-    let settings = Settings::read(knobs);
+    let settings = Settings::of(knobs)?;
     match (settings.texts, settings.refresh.as_secs_f64()) {
         (Collection::Changing, interval) => Ok(interval / 2.0),
         _ => Err("It holds for writes at random times: set Texts to “a changing menu”.".into()),
@@ -169,6 +171,7 @@ impl Lab for FullTextSearch {
     };
     const PICTURE: &'static str = "Words move from texts into lists, and a query walks two lists.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
+    const EDITED_KNOBS: usize = 1;
     const CHOICES: &[(&str, &[&str])] = &[
         (
             "texts",
@@ -201,7 +204,7 @@ impl Lab for FullTextSearch {
     const ZEROS: &[(&str, &str)] = &[("refresh", "a refresh at each write")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Finding and ranking", &["menu", "phrase", "noodles", "ranking", "stuffed"]),
+        ("Finding and ranking", &["by-hand", "menu", "phrase", "noodles", "ranking", "stuffed"]),
         ("An index that changes", &["segments", "changing"]),
         ("Mistakes", &["raw-query", "forgetful", "common-word"]),
         ("Published examples", &["plays", "london", "explain"]),
@@ -215,7 +218,7 @@ impl Lab for FullTextSearch {
     const SCENARIO: Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("repeat one word 100 times", "Does that text rank first?");
-    const USAGE: Usage = Usage::of(&["ask ", "write"]);
+    const USAGE: Usage = super::steps::STEPS.with(Usage::of(&[]));
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const COVERAGE: Coverage = COVERAGE;
     const TRIALS: &'static [Trial] = TRIALS;
@@ -232,7 +235,7 @@ impl Lab for FullTextSearch {
         &[(NOT_YET, "A query misses a new text until the next refresh.")];
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {
-        Settings::try_read(knobs).map(|settings| FullTextSearch { settings })
+        Settings::of(knobs).map(|settings| FullTextSearch { settings })
     }
 
     fn sabotage(&self, state: &State) -> Option<Action> {

@@ -199,7 +199,7 @@ pub const ANSWERS: &[(&str, &str)] = &[
 ];
 
 pub const SCENARIO: Scenario =
-    Scenario::new("texts operator writes", &[Work::Count("written"), Work::Seen(FOUND)]);
+    Scenario::new("texts operator writes by-hand", &[Work::Count("written"), Work::Seen(FOUND)]);
 
 const COUNTED: Stop = Stop::new(
     &[From("menu&ranking=count"), Rest, Skip, Sabotage, Judged(SATURATES)],
@@ -208,7 +208,7 @@ const COUNTED: Stop = Stop::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "menu",
+    preset: "by-hand",
     knob: "ranking",
     tested_by: &[
         (SAME_AS_READING, &[Seen(FOUND)]),
@@ -239,6 +239,6 @@ pub const GUIDE: Guide = Guide {
             without: COUNTED,
         },
     ],
-    paced: &[],
+    paced: &["by-hand"],
     ..lesson::GUIDE
 };

@@ -1,7 +1,7 @@
 //! The knobs.
 
 use super::collection::{Collection, Operator};
-use kernel::Range::Linear;
+use kernel::Range::{Linear, Switch};
 use kernel::Span;
 use text_index::{Ascii, Form, Formula, Ranking};
 
@@ -60,10 +60,17 @@ kernel::knobs! {
         minor writes: u8 = 30, Linear(1, 80), "Writes at most";
         /// A rule that the search engine leaves out.
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        /// The first texts are in the index from the start, and only you write and search.
+        minor by_hand: bool = 0, Switch, "By hand";
     }
 }
 
 impl Settings {
+    /// From the values of the knobs, of which the last may be left out.
+    pub fn of(knobs: &[i64]) -> Result<Settings, String> {
+        Settings::try_read(&lab_kit::steps::Second::completed(knobs, Settings::KNOBS))
+    }
+
     /// The analyzer of the texts.
     pub fn analyzer(&self) -> Ascii {
         Ascii(match self.words {

@@ -3,7 +3,7 @@
 use super::index::Hit;
 use super::model::{FullTextSearch, State};
 use super::observer::Difference;
-use super::steps::{Fact, Merge};
+use super::words::{Fact, Merge};
 use kernel::decimal::fixed;
 use kernel::{Holds, Law};
 use lab_kit::check::seen;

@@ -25,6 +25,7 @@ mod tests;
 #[cfg(feature = "view")]
 mod view;
 mod walk;
+mod words;
 
 mod lesson {
     lab_kit::include_lesson!("src/search/lesson.md");

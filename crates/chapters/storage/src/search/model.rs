@@ -6,8 +6,8 @@ use super::knobs::{Mistake, Settings};
 use super::laws;
 use super::observer::{Reply, Text};
 use super::query::{self, TEXT_WORDS_MAX};
-use super::steps::{self, Action, Event, Fact, Merge};
 use super::walk::Walk;
+use super::words::{self, Action, Event, Fact, Merge};
 use kernel::{
     Allowance, Aside, Budget, Class, Cx, Delay, Draw, Figure, Fold, Law, Metric, Model, Said,
     Search, Span, Time,
@@ -54,7 +54,8 @@ pub struct Script {
     /// The words of the next text that the analyzer has read.
     pub words: u8,
     has_begun: bool,
-    has_asked: bool,
+    /// By hand, whether the user has asked.
+    pub has_asked: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -82,6 +83,12 @@ impl State {
 
     pub fn has_room(&self) -> bool {
         self.texts.len() < IDS_MAX
+    }
+
+    /// Makes the buffer a segment, and returns the ids of its texts.
+    fn refresh(&mut self) -> Vec<DocId> {
+        self.texts.iter_mut().for_each(|text| text.is_refreshed = true);
+        self.index.refresh()
     }
 
     /// The id of the live stuffed text.
@@ -149,15 +156,31 @@ impl FullTextSearch {
         }
     }
 
+    /// Puts a text into the buffer, and into the observer's record.
+    fn store(&self, state: &mut State, words: Rc<str>) -> DocId {
+        let (id, analyzer) = (state.next_id(), self.settings.analyzer());
+        state.index.buffer.add(id, &words, &analyzer);
+        let is_stuffed = query::terms(&words, analyzer).len() >= collection::REPEATS;
+        state.texts.push(Text { id, words, is_stuffed, is_refreshed: false, is_deleted: false });
+        id
+    }
+
+    /// Makes one segment of the first texts, and leaves room for one of the user's.
+    fn fill(&self, state: &mut State) {
+        for words in Vec::from_iter(self.coming_texts(state).take(LIVE_MAX - 1)) {
+            self.store(state, words);
+            state.written_at.0.push(Time::ZERO);
+        }
+        state.script.written = self.settings.writes;
+        state.refresh();
+    }
+
     fn write(&self, state: &mut State, words: Rc<str>, cx: Step<'_, '_>) {
         let oldest = state.live().next().map(|text| text.id);
         if let Some(oldest) = oldest.filter(|_| state.live().count() >= LIVE_MAX) {
             self.delete(state, oldest, cx);
         }
-        let (id, analyzer) = (state.next_id(), self.settings.analyzer());
-        state.index.buffer.add(id, &words, &analyzer);
-        let is_stuffed = query::terms(&words, analyzer).len() >= collection::REPEATS;
-        state.texts.push(Text { id, words, is_stuffed, is_refreshed: false, is_deleted: false });
+        let id = self.store(state, words);
         // A text that the run was reading begins again, under the next id.
         state.script.words = 0;
         let mut at = Time::ZERO;
@@ -181,8 +204,7 @@ impl FullTextSearch {
     }
 
     fn refresh(&self, state: &mut State, cx: Step<'_, '_>) {
-        let ids = state.index.refresh();
-        state.texts.iter_mut().for_each(|text| text.is_refreshed = true);
+        let ids = state.refresh();
         if ids.is_empty() {
             return;
         }
@@ -273,7 +295,8 @@ impl FullTextSearch {
     fn plan_query(&self, state: &mut State, cx: Step<'_, '_>) {
         let is_settled = state.index.buffer.docs().next().is_none()
             && state.index.due_merge(self.settings.segments).is_none();
-        if is_settled && !state.script.has_asked && self.next_text(state).is_none() {
+        let is_due = !self.settings.by_hand && !state.script.has_asked;
+        if is_settled && is_due && self.next_text(state).is_none() {
             state.script.has_asked = true;
             cx.after(LOOK + WORD, Event::Search);
         }
@@ -287,7 +310,7 @@ impl Model for FullTextSearch {
     type Fact = Fact;
 
     const LAWS: &'static [Law<Self>] = laws::LAWS;
-    const BUDGETS: &'static [Allowance] = steps::BUDGETS;
+    const BUDGETS: &'static [Allowance] = words::BUDGETS;
     const MESSAGES: bool = false;
     const METRICS: &'static [Metric<Self>] = &[Metric {
         key: "wait",
@@ -304,7 +327,7 @@ impl Model for FullTextSearch {
     }
 
     fn start(&self) -> (State, Vec<(Span, Event)>) {
-        let state = State {
+        let mut state = State {
             index: Index::default(),
             texts: Vec::new(),
             query: self.settings.texts.query(self.settings.operator).into(),
@@ -314,6 +337,10 @@ impl Model for FullTextSearch {
             written_at: Aside::default(),
             copied: Aside::default(),
         };
+        if self.settings.by_hand {
+            self.fill(&mut state);
+            return (state, Vec::new());
+        }
         (state, vec![(WORD, Event::Script)])
     }
 
@@ -336,6 +363,12 @@ impl Model for FullTextSearch {
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
         Self::show_index(state, cx);
+        if self.settings.by_hand
+            && matches!(action, Action::Search | Action::Ask(_) | Action::Stuff)
+        {
+            state.script.has_asked = true;
+            self.ask(state);
+        }
         match action {
             Action::Search => self.look(state, 0, cx),
             Action::Write => {
@@ -350,7 +383,7 @@ impl Model for FullTextSearch {
             Action::Ask(query) => {
                 state.query = query;
                 self.ask(state);
-                Self::rank(state, cx);
+                if self.settings.by_hand { self.look(state, 0, cx) } else { Self::rank(state, cx) }
             }
             Action::Browse => {}
         }

@@ -1,200 +1,191 @@
-//! Events, actions and facts, with their words.
+//! The three steps of *Play*: search and write, stuff a text with one word, and ask what stuffing can win.
 
-use super::walk::Verdict;
-use kernel::decimal::fixed;
-use kernel::{Allowance, Budget, Said, Span, Tone};
-use lab_kit::measure::numbers::counted;
-use std::ops::Range;
-use std::rc::Rc;
-use text_index::DocId;
+use super::collection::REPEATS;
+use super::knobs::Scoring;
+use super::model::{FullTextSearch, State};
+use super::observer::Difference;
+use super::query::{self, check_query, check_text};
+use super::words::{Action, Fact};
+use kernel::{Machine, Tone};
+use lab_kit::measure::numbers::{counted, list};
+use lab_kit::steps::{Field, Outcome, Script, Steps, facts, frame};
+use text_index::{Ascii, DocId, Form};
 
-const WRITES: Budget = Budget(Budget::FIRST);
-const DELETES: Budget = Budget(Budget::FIRST + 1);
-const QUERIES: Budget = Budget(Budget::FIRST + 2);
-const STUFFINGS: Budget = Budget(Budget::FIRST + 3);
+pub const STEPS: Steps = Steps {
+    fields: &[
+        Field { label: "Your query", example: "Thai soup", buttons: &[("Search", search)] },
+        Field { label: "Your text", example: "green curry", buttons: &[("Add text", add)] },
+    ],
+    script: Some("menu"),
+    ..Steps::new(outcome, fault, "stuffing")
+};
 
-pub const BUDGETS: &[Allowance] = &[
-    Allowance { budget: WRITES, label: "new texts", limit: 1 },
-    Allowance { budget: DELETES, label: "deletes", limit: 1 },
-    Allowance { budget: QUERIES, label: "further queries", limit: 0 },
-    Allowance { budget: STUFFINGS, label: "stuffed texts", limit: 1 },
-];
+fn search(query: &str) -> Result<String, String> {
+    check_query(query).map_err(|why| format!("Not searched: {why}."))?;
+    Ok(Action::Ask(query.into()).text())
+}
 
-kernel::worded! {
-    /// What happens by itself.
-    pub enum Event {
-        Script = "next word or change";
-        Refresh = "refresh";
-        Merge = "merge";
-        Search = "query";
-        Walk = "move the cursors";
+fn add(text: &str) -> Result<String, String> {
+    check_text(text).map_err(|why| format!("Not added: {why}."))?;
+    Ok(Action::Add(text.into()).text())
+}
+
+fn fault(script: &mut Script) -> Option<String> {
+    script.settle()?;
+    script.act(&Action::Stuff.text())?;
+    let word = repeated(script.frame::<FullTextSearch>()?.state);
+    Some(
+        word.map_or_else(
+            || Action::Stuff.words(),
+            |word| format!("Repeat “{word}” {REPEATS} times"),
+        ),
+    )
+}
+
+fn text(state: &State, id: DocId) -> &str {
+    &state.texts[id as usize - 1].words
+}
+
+/// The word that the stuffed text repeats.
+fn repeated(state: &State) -> Option<String> {
+    query::terms(text(state, state.stuffed()?), Ascii(Form::AsWritten)).pop()
+}
+
+fn outcome(machine: &dyn Machine) -> Option<Outcome> {
+    let frame = frame::<FullTextSearch>(machine)?;
+    let (model, state, latest) = (frame.model, frame.state, frame.recent.back()?);
+    if !frame.agenda.is_empty() {
+        return Some(Outcome::pending(&match latest.fact {
+            Fact::Looked { .. } => {
+                format!("The query “{}” walks the lists of its words.", state.query)
+            }
+            _ => "The change waits for the next refresh or merge.".to_owned(),
+        }));
     }
+    let mut same_step = frame.recent.iter().rev().take_while(|it| it.step == latest.step);
+    let is_stuffing =
+        same_step.any(|it| matches!(it.fact, Fact::Written(id) if Some(id) == state.stuffed()));
+    let request = facts(&frame).find_map(|fact| match *fact {
+        Fact::Ranked { .. } if is_stuffing => stuffed(model, state),
+        Fact::Ranked { .. } | Fact::Looked { .. } => Some(searched(state).marking(&*state.query)),
+        Fact::Written(id) => Some(written(model, state, id)),
+        Fact::Deleted { .. } => {
+            Some(Outcome::of_change(&latest.fact.said(), "Search for one of its words."))
+        }
+        _ => None,
+    });
+    request.or_else(|| Some(Outcome::of_change(&latest.fact.said(), "Search for a word.")))
 }
 
-/// What a user does.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Action {
-    /// Walks the lists of the query, step by step.
-    Search,
-    /// Writes a further text of the collection.
-    Write,
-    Merge,
-    Refresh,
-    Delete(DocId),
-    Stuff,
-    /// Changes the query, and ranks its hits at once.
-    Ask(Rc<str>),
-    /// Writes the reader's own text.
-    Add(Rc<str>),
-    /// Turns from the query's lists to the whole index.
-    Browse,
+fn searched(state: &State) -> Outcome {
+    let (query, reply) = (&state.query, &state.reply.0);
+    if let Some((id, wrong)) = reply.differences.iter().find(|(_, it)| *it != Difference::NotYet) {
+        return Outcome::new(
+            Tone::Lost,
+            &format!("The answer to “{query}” is wrong: {}.", wrong.words(*id)),
+        );
+    }
+    let how = "The search read only the lists of these words, and no text.";
+    let Some(best) = reply.hits.first() else {
+        return Outcome::new(Tone::Wait, &format!("“{query}” finds nothing. {how}"));
+    };
+    let name = match state.texts[best.id as usize - 1].is_stuffed {
+        true => "the stuffed text".to_owned(),
+        false => format!("“{}”", text(state, best.id)),
+    };
+    let found = match &reply.hits[..] {
+        [_] => format!("only {name}"),
+        hits => format!("{}, and {name} ranks first", counted(hits.len() as u32, "text")),
+    };
+    Outcome::new(Tone::Ok, &format!("“{query}” finds {found}. {how}"))
 }
 
-impl Action {
-    pub fn price(&self) -> Option<Budget> {
-        match self {
-            Action::Write | Action::Add(_) => Some(WRITES),
-            Action::Delete(_) => Some(DELETES),
-            Action::Search | Action::Ask(_) => Some(QUERIES),
-            Action::Stuff => Some(STUFFINGS),
-            Action::Merge | Action::Refresh | Action::Browse => None,
+fn written(model: &FullTextSearch, state: &State, id: DocId) -> Outcome {
+    let (text, mut terms) = (text(state, id), Vec::new());
+    for term in query::terms(text, model.settings.analyzer()).iter().map(|it| format!("“{it}”"))
+    {
+        if !terms.contains(&term) {
+            terms.push(term);
         }
     }
+    let lists = if terms.len() == 1 { "list" } else { "lists" };
+    let sentence = format!(
+        "“{text}” is text {id}. The index added the number {id} to the {lists} of {}.",
+        list(&terms)
+    );
+    Outcome::new(Tone::Ok, &sentence)
+}
 
-    pub fn words(&self) -> String {
-        match self {
-            Action::Search => "Walk the lists".to_owned(),
-            Action::Write => "Write a text".to_owned(),
-            Action::Merge => "Merge all segments".to_owned(),
-            Action::Refresh => "Refresh now".to_owned(),
-            Action::Delete(id) => format!("Delete text {id}"),
-            Action::Stuff => "Write a stuffed text".to_owned(),
-            Action::Ask(query) => format!("Search for {query}"),
-            Action::Add(text) => format!("Write “{text}”"),
-            Action::Browse => "Show the index".to_owned(),
+fn stuffed(model: &FullTextSearch, state: &State) -> Option<Outcome> {
+    let (id, word, hits) = (state.stuffed()?, repeated(state)?, &state.reply.0.hits);
+    let (query, all) = (&state.query, hits.len());
+    let is_counted = model.settings.ranking == Scoring::Count;
+    let (tone, result) = match hits.iter().position(|hit| hit.id == id) {
+        None => (Tone::Plain, format!("but “{query}” does not find it.")),
+        Some(_) if all == 1 => {
+            (Tone::Plain, format!("and is the only hit of “{query}”. It has no rival to beat."))
         }
-    }
-
-    /// As a link has it.
-    pub fn text(&self) -> String {
-        match self {
-            Action::Search => "search".to_owned(),
-            Action::Write => "write".to_owned(),
-            Action::Merge => "merge".to_owned(),
-            Action::Refresh => "refresh".to_owned(),
-            Action::Delete(id) => format!("delete {id}"),
-            Action::Stuff => "stuff".to_owned(),
-            Action::Ask(query) => format!("ask {query}"),
-            Action::Add(text) => format!("write {text}"),
-            Action::Browse => "browse".to_owned(),
-        }
-    }
-
-    /// Reads what [`Action::text`] wrote.
-    pub fn read(text: &str) -> Option<Action> {
-        use Action::{Browse, Merge, Refresh, Search, Stuff, Write};
-        match text.split_once(' ') {
-            Some(("ask", query)) => Some(Action::Ask(query.into())),
-            Some(("write", text)) => Some(Action::Add(text.into())),
-            Some(("delete", id)) => id.parse().ok().map(Action::Delete),
-            _ => [Search, Write, Merge, Refresh, Stuff, Browse]
-                .into_iter()
-                .find(|it| it.text() == text),
-        }
-    }
-}
-
-/// What a merge did.
-#[derive(Clone, Debug)]
-pub struct Merge {
-    /// The places of the segments that it replaced.
-    pub of: Range<usize>,
-    /// The texts of each of them.
-    pub sources: Vec<Vec<DocId>>,
-    pub dropped: Vec<DocId>,
-    /// Whether the query had the same hits and scores before and after.
-    pub is_neutral: bool,
-}
-
-impl Merge {
-    /// The number of texts that it copied.
-    pub fn copied(&self) -> u32 {
-        (self.sources.iter().map(Vec::len).sum::<usize>() - self.dropped.len()) as u32
-    }
-}
-
-/// What the log says.
-#[derive(Clone, Debug)]
-pub enum Fact {
-    Read {
-        id: DocId,
-        term: String,
-    },
-    Written(DocId),
-    Deleted {
-        id: DocId,
-        is_marked: bool,
-    },
-    /// A text has become searchable, so long after it was written.
-    Refreshed {
-        id: DocId,
-        wait: Span,
-    },
-    Merged(Merge),
-    Looked {
-        id: DocId,
-        verdict: Verdict,
-    },
-    Ranked {
-        hits: u32,
-        best: Option<DocId>,
-    },
-}
-
-impl Fact {
-    pub fn said(&self) -> Said {
-        match self {
-            Fact::Read { id, term } => Said::plain(format!("the list of “{term}” gets text {id}")),
-            Fact::Written(id) => Said::mark(Tone::Plain, format!("text {id} is written")),
-            Fact::Deleted { id, is_marked: true } => {
-                Said::mark(Tone::Wait, format!("text {id} gets a delete mark"))
-            }
-            Fact::Deleted { id, .. } => {
-                Said::mark(Tone::Wait, format!("text {id} is deleted from the buffer"))
-            }
-            Fact::Refreshed { id, wait } if *wait == Span::ZERO => {
-                Said::plain(format!("text {id} is searchable"))
-            }
-            Fact::Refreshed { id, wait } => Said::plain(format!(
-                "text {id} is searchable after {} s",
-                fixed(wait.as_secs_f64(), 1)
-            )),
-            Fact::Merged(merge @ Merge { of, dropped, .. }) => {
-                let from =
-                    if of.len() > 1 { format!(" of {} segments", of.len()) } else { String::new() };
-                match &dropped[..] {
-                    [] => Said::plain(format!(
-                        "a merge{from} copies {}",
-                        counted(merge.copied(), "text")
-                    )),
-                    _ => Said::mark(Tone::Ok, format!("a merge{from} drops {}", named(dropped))),
-                }
-            }
-            Fact::Looked { id, verdict } => Said::plain(verdict.words(*id)),
-            Fact::Ranked { best: None, .. } => Said::mark(Tone::Wait, "the query finds no text"),
-            Fact::Ranked { hits, best: Some(best) } => Said::mark(
-                Tone::Ok,
-                format!("the query finds {}, and text {best} ranks first", counted(*hits, "text")),
+        Some(0) if is_counted => (
+            Tone::Lost,
+            format!("and ranks first for “{query}”. A plain count rewards every repeat in full."),
+        ),
+        Some(0) => (
+            Tone::Wait,
+            format!(
+                "and ranks first for “{query}”. BM25 limits its lead: each repeat adds less than the last."
             ),
+        ),
+        Some(rank) if is_counted => {
+            (Tone::Plain, format!("and is hit {} of {all} for “{query}”.", rank + 1))
         }
-    }
+        Some(rank) => (
+            Tone::Ok,
+            format!(
+                "but is only hit {} of {all} for “{query}”. In BM25, each repeat adds less, and length counts against a text.",
+                rank + 1
+            ),
+        ),
+    };
+    Some(Outcome::new(tone, &format!("Text {id} says “{word}” {REPEATS} times, {result}")))
 }
 
-/// “no text”, “text 3”, “texts 3, 6”, and for many “12 texts”.
-pub fn named(ids: &[DocId]) -> String {
-    if ids.len() > 8 {
-        return counted(ids.len() as u32, "text");
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kernel::Deed;
+    use lab_kit::testing::entry;
+
+    fn after(scene: &str, actions: &[&str]) -> String {
+        let entry = entry::<FullTextSearch>();
+        let mut run = entry.run(scene).unwrap();
+        for action in actions {
+            run.take(Deed::Say((*action).into())).unwrap();
+            STEPS.finish(entry, &mut run);
+        }
+        outcome(run.machine()).unwrap().text
     }
-    let list = ids.iter().map(DocId::to_string).collect::<Vec<_>>().join(", ");
-    [["no text", "text ", "texts "][ids.len().min(2)], &list].concat()
+
+    #[test]
+    fn a_query_finds_the_first_texts_and_those_of_the_user() {
+        assert!(
+            after("by-hand", &["ask Thai soup"])
+                .contains("2 texts, and “Hot Thai soup” ranks first")
+        );
+        assert!(after("by-hand", &["ask curry"]).contains("finds nothing"));
+        for scene in ["by-hand", "by-hand&refresh=3000"] {
+            assert!(
+                after(scene, &["write green curry"])
+                    .ends_with("7 to the lists of “green” and “curry”.")
+            );
+            assert!(
+                after(scene, &["write green curry", "ask curry"]).contains("only “green curry”")
+            );
+        }
+    }
+
+    #[test]
+    fn stuffing_wins_a_plain_count_and_loses_under_bm25() {
+        assert!(after("by-hand", &["ask Thai soup", "stuff"]).contains("only hit 3 of 3"));
+        assert!(after("by-hand&ranking=count", &["stuff"]).contains("ranks first"));
+    }
 }

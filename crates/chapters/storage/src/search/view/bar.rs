@@ -4,7 +4,7 @@ use super::sight::{COLOURS, Sight, Topic, button, width};
 use crate::search::collection::Operator;
 use crate::search::model::Focus;
 use crate::search::query;
-use crate::search::steps::Action;
+use crate::search::words::Action;
 use gloo::timers::callback::Timeout;
 use lab_kit::view::pick::Hear;
 use text_index::{Ascii, Form};

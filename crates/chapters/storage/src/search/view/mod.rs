@@ -11,7 +11,7 @@ mod tools;
 
 use super::model::{Focus, FullTextSearch};
 use kernel::Frame;
-use lab_kit::view::{Field, Scene, View};
+use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab};
 use sight::{COLOURS, Sight, Topic};
@@ -24,14 +24,15 @@ impl View for FullTextSearch {
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("Thai", COLOURS[0]), ("soup", COLOURS[1])];
     const POSTER: usize = 2;
-    const FIELD: Option<Field> = Some(tools::QUERY);
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         Self::topic(frame, scene, "")
     }
 
     fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
-        let sight = Sight::new(frame, scene, Topic::read(topic));
+        let has_query = !frame.model.settings.by_hand || frame.state.script.has_asked;
+        let sight =
+            Sight::new(frame, scene, if has_query { Topic::read(topic) } else { Topic::Index });
         let cards = texts::cards(&sight);
         let panel = match (sight.state.focus, sight.look()) {
             _ if sight.topic == Topic::Scores => scores::draw(&sight).key("scores"),
@@ -46,8 +47,8 @@ impl View for FullTextSearch {
         sight.canvas.svg(frame.model.summary(frame.state)).child(parts).into()
     }
 
-    fn below(frame: &Frame<'_, Self>, scene: &Scene) -> Option<Html> {
-        Some(tools::draw(frame.state.has_room(), scene))
+    fn below(_: &Frame<'_, Self>, _: &Scene) -> Option<Html> {
+        Some(tools::draw())
     }
 
     fn real() -> Option<&'static Chunk<Real>> {

@@ -109,7 +109,9 @@ fn nothing(sight: &Sight<'_>) -> Tag {
 /// Below a few hits: the result of a published example, or else the chart of repeats.
 fn spare(sight: &Sight<'_>, rest: Rect) -> Option<Tag> {
     let settings = &sight.model.settings;
-    if rest.height < 100.0 || sight.reply.hits.is_empty() {
+    // By hand, the chart waits until a text has repeats.
+    let is_early = settings.by_hand && sight.state.stuffed().is_none();
+    if rest.height < 100.0 || sight.reply.hits.is_empty() || is_early {
         return None;
     }
     Some(match PUBLISHED.iter().find(|it| it.is_shown(settings, sight.state)) {

@@ -4,7 +4,7 @@ use super::sight::{Sight, Topic, entry, width};
 use super::texts::{Card, PHONE_CARD};
 use crate::search::observer::Difference;
 use crate::search::query;
-use crate::search::steps::{Fact, Merge, named};
+use crate::search::words::{Fact, Merge, named};
 use text_index::{DocId, Segment};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Size, arrow, glide, label};
