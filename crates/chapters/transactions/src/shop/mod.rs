@@ -13,6 +13,7 @@ mod menu;
 pub mod metrics;
 pub(crate) mod outcomes;
 mod shelf;
+pub(crate) mod steps;
 mod stock;
 mod trade;
 #[cfg(feature = "view")]

@@ -2,11 +2,12 @@
 
 use super::TwoPhaseCommit;
 use super::laws::{self, counter};
-use super::protocol::{News, Why};
+use super::protocol::{Memory, News, Why};
 use super::rules::{Agreement, TwoPhase};
 use crate::cluster::{Fact, Node, Power, State};
-use crate::shop::{self, COORDINATOR, DISHES, Order, PlaceOrder, Served, Service, Shop};
-use kernel::{Frame, Machine, Model, Tone};
+use crate::shop::steps::{self, named, news, order_until};
+use crate::shop::{self, COORDINATOR, Customers, Order, Service, Shop};
+use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::list;
 use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
 
@@ -15,14 +16,12 @@ pub(super) const STEPS: Steps = Steps::new(outcome, fault, "half-done");
 /// The coordinator crashes at the worst moment: when every service has voted yes to a new order.
 fn fault(script: &mut Script) -> Option<String> {
     script.settle()?;
-    let shop = script.frame::<TwoPhaseCommit>()?.model.protocol.shop.clone();
+    let shop = script.frame::<TwoPhaseCommit>()?.model.protocol.shop;
     let is_worst = |frame: &Frame<'_, TwoPhaseCommit>| match frame.model.protocol.agreement {
         Agreement::TwoPhase => in_doubt(&shop, frame.state).len() == shop.services().len(),
         _ => laws::desk(frame.state).is_some_and(|desk| !desk.deals.is_empty()),
     };
-    PlaceOrder::menu(&shop).find_map(|order| {
-        script.attempt(|it| it.act(&order.write()).and_then(|()| it.until(is_worst)))
-    })?;
+    order_until(script, &shop, is_worst)?;
     script.act("crash 0")?;
     Some("Crash the coordinator".to_owned())
 }
@@ -34,61 +33,42 @@ fn in_doubt(shop: &Shop, state: &State<TwoPhase>) -> Vec<(Node, Order)> {
     shop.services().filter_map(doubt).collect()
 }
 
-fn news<'a>(frame: &Frame<'a, TwoPhaseCommit>) -> impl Iterator<Item = (Node, News)> + use<'a> {
-    facts(frame).filter_map(|fact| {
-        if let Fact::News(node, news) = fact { Some((*node, *news)) } else { None }
-    })
-}
-
-fn dish(order: Order) -> &'static str {
-    DISHES[usize::from(order.dish)]
+pub(crate) fn customers(state: &State<TwoPhase>) -> Option<&Customers> {
+    match &state.servers.last()?.memory {
+        Some(Memory::Customers(customers)) => Some(customers),
+        _ => None,
+    }
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<TwoPhaseCommit>(machine)?;
+    let customers = customers(frame.state)?;
     let doubts = in_doubt(&frame.model.protocol.shop, frame.state);
     let is_down = frame.state.server(COORDINATOR).power == Power::Down;
-    let (order, outcome) = match doubts.first() {
-        Some((_, order)) if is_down => (*order, blocked(&frame, &doubts)),
-        _ => {
-            let mut latest =
-                facts(&frame).filter(|fact| is_fault_or_repair(fact) || served(fact).is_some());
-            match (facts(&frame).find_map(served), latest.next()?) {
-                (Some(Served::Placed(order)), _) => (order, unanswered(&frame, order)),
-                (Some(Served::Answered(order, result)), Fact::News(..)) => {
-                    (order, answered(&frame, order, result))
-                }
-                (_, change) => {
-                    return Some(Outcome::of_change(&frame.model.say(change), "Order a dish."));
-                }
-            }
+    let outcome = match doubts.first() {
+        Some((_, order)) if is_down && order.number == customers.placed => {
+            steps::marked(blocked(&frame, &doubts), *order)
         }
+        _ => steps::outcome(&frame, customers, |order, answer| match answer {
+            Some(result) => answered(&frame, order, result),
+            None => unanswered(&frame, order),
+        })?,
     };
-    let outcome =
-        match laws::half_done(frame.model, frame.state).filter(|_| frame.agenda.is_empty()) {
-            Some(why) => Outcome::new(Tone::Lost, &format!("An order is half done: {why}.")),
-            None => outcome,
-        };
-    Some(outcome.marking(format!("order {}", order.number)))
-}
-
-fn served(fact: &Fact<TwoPhase>) -> Option<Served> {
-    shop::served(fact).filter(|it| !matches!(it, Served::TurnedAway))
-}
-
-fn is_fault_or_repair(fact: &Fact<TwoPhase>) -> bool {
-    matches!(
-        fact,
-        Fact::Crashed(..) | Fact::Restarted(_) | Fact::Paused(_) | Fact::Resumed(_) | Fact::Cut(..)
-    )
+    let is_final = outcome.mark.is_some() && frame.agenda.is_empty();
+    Some(match laws::half_done(frame.model, frame.state).filter(|_| is_final) {
+        Some(why) => {
+            Outcome { text: format!("An order is half done: {why}."), tone: Tone::Lost, ..outcome }
+        }
+        None => outcome,
+    })
 }
 
 fn blocked(frame: &Frame<'_, TwoPhaseCommit>, doubts: &[(Node, Order)]) -> Outcome {
     let (shop, order) = (&frame.model.protocol.shop, doubts[0].1);
-    if !news(frame).any(|(_, news)| matches!(news, News::Asks(number) if number == order.number)) {
+    if !news(frame).any(|(_, news)| matches!(*news, News::Asks(number) if number == order.number)) {
         return Outcome::pending(&format!(
-            "The coordinator has crashed. Your order of {} waits for a decision.",
-            dish(order)
+            "The coordinator has crashed. Your {} waits for a decision.",
+            named(order)
         ));
     }
     let who = match doubts {
@@ -100,47 +80,37 @@ fn blocked(frame: &Frame<'_, TwoPhaseCommit>, doubts: &[(Node, Order)]) -> Outco
         }
     };
     let text = format!(
-        "{who} voted yes, and may not decide alone. Your order of {} stays open, and its locks stay held, until the \
+        "{who} voted yes, and may not decide alone. Your {} stays open, and its locks stay held, until the \
          coordinator is back.",
-        dish(order)
+        named(order)
     );
     Outcome::new(Tone::Lost, &text)
 }
 
 fn unanswered(frame: &Frame<'_, TwoPhaseCommit>, order: Order) -> Outcome {
-    let (shop, dish) = (&frame.model.protocol.shop, dish(order));
-    let is_lost = facts(frame).take_while(|fact| served(fact).is_none()).any(is_fault_or_repair);
-    let results =
-        Vec::from_iter(shop.services().map(|node| laws::outcome(frame.state, node, order.number)));
-    let all = |result| results.iter().all(|it| *it == Some(result));
-    let (tone, text) = if !frame.agenda.is_empty()
-        && !(is_lost && in_doubt(shop, frame.state).is_empty())
-    {
-        return Outcome::pending(&format!("Your order of {dish} is under way."));
-    } else if all(shop::Outcome::Abort) {
-        (
-            Tone::Ok,
-            format!(
-                "Every service has aborted your order of {dish}, and released its locks. Nothing is half done."
-            ),
-        )
-    } else if all(shop::Outcome::Commit) {
-        (
-            Tone::Ok,
-            format!(
-                "Every service has committed your order of {dish}, though no answer has reached you."
-            ),
-        )
-    } else {
-        (Tone::Wait, format!("Your order of {dish} has no answer."))
-    };
-    Outcome::new(tone, &text)
+    let (shop, state) = (&frame.model.protocol.shop, frame.state);
+    let result = |node| laws::outcome(state, node, order.number);
+    let agreed = result(1).filter(|it| shop.services().all(|node| result(node) == Some(*it)));
+    // Services that had aborted before the restart did not follow the coordinator.
+    let is_after_restart = facts(frame)
+        .take_while(|fact| !matches!(fact, Fact::News(_, News::Customers(_))))
+        .skip_while(|fact| !matches!(fact, Fact::News(_, News::Settled(..))))
+        .any(|fact| matches!(fact, Fact::Restarted(COORDINATOR)));
+    if agreed == Some(shop::Outcome::Abort) && is_after_restart && state.is_calm() {
+        let text = format!(
+            "The restarted coordinator had logged no commit for your {}. So every service aborted it, and \
+             released its locks. No answer has reached you.",
+            named(order)
+        );
+        return Outcome::new(Tone::Ok, &text);
+    }
+    steps::unanswered(order, agreed, &steps::obstacle(shop, state))
 }
 
 fn answered(frame: &Frame<'_, TwoPhaseCommit>, order: Order, result: shop::Outcome) -> Outcome {
-    let (rules, dish) = (&frame.model.protocol, dish(order));
+    let (rules, name) = (&frame.model.protocol, named(order));
     let is_atomic = rules.agreement == Agreement::TwoPhase;
-    let reason = |(node, news)| match news {
+    let reason = |(node, news): (Node, &News)| match *news {
         News::Lacking(number, is_locked) if number == order.number => Some(match is_locked {
             true => format!("another order has the lock at {}", rules.shop.name(node)),
             false => format!("{} has no {} left", rules.shop.name(node), Service::of(node).unit()),
@@ -168,5 +138,28 @@ fn answered(frame: &Frame<'_, TwoPhaseCommit>, order: Order, result: shop::Outco
             (Tone::Wait, format!("refused: {why}.{rest}"))
         }
     };
-    Outcome::new(tone, &format!("Your order of {dish} is {text}"))
+    Outcome::new(tone, &format!("Your {name} is {text}"))
+}
+
+#[cfg(test)]
+mod tests {
+    #[track_caller]
+    fn says(scene: &str, presses: &[&str], words: &str) {
+        crate::shop::steps::assert_says::<super::TwoPhaseCommit>(scene, presses, words);
+    }
+
+    #[test]
+    fn a_restart_aborts_the_blocked_order_however_long_it_has_waited() {
+        let aborted = "no commit for your order of ramen. So every service aborted it";
+        for scene in ["by-hand", "by-hand&presume=nothing", "by-hand&presume=commit"] {
+            says(scene, &["break"], "Both services are blocked");
+            says(scene, &["break", "restart 0"], aborted);
+            says(scene, &["break", "wait", "restart 0"], aborted);
+        }
+    }
+
+    #[test]
+    fn a_restart_behind_a_partition_does_not_end_the_order() {
+        says("by-hand", &["break", "cut 0-2", "restart 0"], "has no answer. A link is partitioned");
+    }
 }

@@ -6,6 +6,7 @@ use super::words::since;
 use crate::cluster::{Fact, Node, Nodes, Power, Stretch};
 use crate::shop::{COORDINATOR, Number, Outcome, Row, Served, Service, Table, Trade};
 use crate::shop::{outcomes, served};
+use kernel::world::RECENT;
 use widgets::diagram::Colour;
 
 /// A few words in the colour of what they say.
@@ -96,15 +97,41 @@ impl Shown {
         lines.filter_map(|line| line.key.parse().ok())
     }
 
+    /// The numbers of the orders that are open, hold a lock or are half done.
+    fn unfinished(&self) -> impl Iterator<Item = Number> {
+        let locked = self.locks.iter().map(|lock| lock.order);
+        self.open().chain(locked).chain(self.doubts.iter().map(|it| it.order))
+    }
+
     /// The oldest order that is unfinished, or else the latest.
     fn followed(&self, answered: Option<Number>) -> Number {
-        let locked = self.locks.iter().map(|lock| lock.order);
-        let oldest = self.open().chain(locked).chain(self.doubts.iter().map(|it| it.order)).min();
-        oldest.or(self.logged().chain(answered).max()).unwrap_or(0)
+        self.unfinished().min().or(self.logged().chain(answered).max()).unwrap_or(0)
     }
 }
 
 impl<P: Trade> Source<'_, P> {
+    /// The user's latest order, until it is finished and another has been placed.
+    pub(crate) fn own(&self, shown: &Shown) -> Option<Number> {
+        let customers = self.cluster.protocol.nodes() - 1;
+        let mut is_latest = true;
+        for (nth, (_, fact)) in self.told.iter().enumerate().rev() {
+            let Some(Served::Placed(order)) = served(fact) else { continue };
+            // A timer places all other orders. That of the oldest fact may have been pushed out.
+            let is_own = match nth.checked_sub(1) {
+                Some(before) => {
+                    !matches!(self.told[before].1, Fact::Rang(at, _) if *at == customers)
+                }
+                None => self.told.len() < RECENT,
+            };
+            if is_own {
+                let is_shown = is_latest || shown.unfinished().any(|it| it == order.number);
+                return is_shown.then_some(order.number);
+            }
+            is_latest = false;
+        }
+        None
+    }
+
     /// The oldest order that is unfinished, or else the latest.
     pub(crate) fn followed(&self, shown: &Shown) -> Number {
         shown.followed(self.told.iter().rev().find_map(|(_, fact)| match served(fact)? {
@@ -162,8 +189,8 @@ impl Board {
             let has = |it| (0..customers).any(|node| source.outcome(*order, node) == Some(it));
             has(Outcome::Commit) && has(Outcome::Abort)
         };
-        let split = shown.logged().find(is_split);
-        let order = split.unwrap_or_else(|| source.followed(shown));
+        let order = source.own(shown).or_else(|| shown.logged().find(is_split));
+        let order = order.unwrap_or_else(|| source.followed(shown));
         let forced = |node: Node| {
             let name = |fact: &Fact<P>| match fact {
                 Fact::Forced(at, record) if *at == node => Some(protocol.name_record(record)),
@@ -188,7 +215,7 @@ impl Board {
         Board {
             dish: source.dish(order),
             answer: source.answer(order),
-            is_split: split.is_some(),
+            is_split: is_split(&order),
             ..board
         }
     }
