@@ -47,7 +47,7 @@ impl Lab for Saga {
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         (
             "Steps and compensations",
-            &["orchestrated", "choreographed", "refused-for-nothing", "one-order"],
+            &["by-hand", "orchestrated", "choreographed", "refused-for-nothing", "one-order"],
         ),
         ("Faults", &["bad-network", "gives-up", "crashes"]),
         ("Mistakes", &["keyless", "one-try", "hasty", "no-tombstone", "forgetful"]),
@@ -70,7 +70,8 @@ impl Lab for Saga {
     const FIRST_TRY: (&'static str, &'static str) =
         ("crash a server", "Does each order still end whole?");
     const FIRST_TRY_AFTER: Option<&'static str> = Some("has done its step");
-    const USAGE: Usage = Usage::of(&["order "]);
+    const USAGE: Usage =
+        super::steps::STEPS.with(Usage::of(&["restart |order ramen", "order tacos"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
     const MEASURE: Length = Length {

@@ -224,7 +224,7 @@ pub(super) const SCENARIO: Scenario =
     Scenario::new(crate::shop::SCENARIO_KNOBS, &[Work::Count("committed")]);
 
 pub(super) const PLAY: Play = Play {
-    preset: "orchestrated",
+    preset: "by-hand",
     knob: "style",
     tested_by: &[
         (WHAT_ENDED_IS_WHOLE, &[Seen(HALF_DONE), Seen(ALL_DONE), Seen(ALL_UNDONE)]),
@@ -244,6 +244,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "by-hand",
         "orchestrated",
         "one-order",
         "refused-for-nothing",

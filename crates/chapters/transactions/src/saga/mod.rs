@@ -39,6 +39,7 @@ pub mod protocol;
 mod questions;
 pub mod rules;
 mod showing;
+mod steps;
 mod telling;
 #[cfg(test)]
 mod tests;
@@ -50,9 +51,7 @@ mod lesson {
     lab_kit::include_lesson!("src/saga/lesson.md");
 }
 
-pub(crate) use laws::{held_up, what_ended_is_whole};
-#[cfg(feature = "view")]
-pub(crate) use laws::{is_half_done, store};
+pub(crate) use laws::{held_up, is_half_done, store, what_ended_is_whole};
 
 use crate::cluster::Cluster;
 

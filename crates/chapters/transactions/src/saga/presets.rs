@@ -32,7 +32,7 @@ lab_kit::presets! { super::rules::KNOBS;
     "crashes", "Crashes and repairs", "order-every=700&repair=2000&seed=5",
         "Crash any server, and it restarts after a while. Until then, orders that need it stay \
          half done, but no order waits for a lock.";
-    "one-order", "One order, by hand", one_order!("refusals=100&seed=2"),
+    "one-order", "One order", one_order!("refusals=100&seed=2"),
         "A single order, and nothing fails by itself. Deliver, drop or duplicate its messages, and \
          crash any server. Or let Check try every possibility.",
         &[(1, 0, "order ramen")];
@@ -61,4 +61,7 @@ lab_kit::presets! { super::rules::KNOBS;
         "The coordinator asks for a step before it has written that the order began. Then it \
          crashes, and forgets the order. A dish stays taken. Restart the coordinator and see what \
          it answers.";
+    "by-hand", "Place an order",
+        "dishes=2&stock=3&riders=1&at-once=1&order-every=0&patience=0&back-after=0&refusals=0&seed=1",
+        "Order a dish. Step 1 takes the dish, and step 2 sends a rider. There is only one rider.";
 }

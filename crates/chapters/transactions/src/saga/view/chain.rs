@@ -9,7 +9,7 @@ use crate::saga::rules::{Mistake, Sagas};
 use crate::saga::telling::name_progress;
 use crate::shop::view::board::Remark;
 use crate::shop::view::{Shown, Source};
-use crate::shop::{Number, Outcome, Row, Service};
+use crate::shop::{COORDINATOR, Number, Outcome, Row, Service};
 use widgets::diagram::Colour;
 
 /// One order at all services.
@@ -72,7 +72,10 @@ impl Chain {
         let (model, state) = (source.cluster, source.state);
         let shop = &model.protocol.shop;
         let half = numbers(model, state).into_iter().find(|it| is_half_done(model, state, *it));
-        let order = half.unwrap_or_else(|| source.followed(shown));
+        let oldest = half.unwrap_or_else(|| source.followed(shown));
+        // Two orders by hand overlap to show what the second sees of the first.
+        let is_watched = shop.pace_ms == 0 && state.is_calm() && is_moving(source, oldest);
+        let order = source.own(shown).filter(|_| !is_watched).unwrap_or(oldest);
         let logged = ledger(state).sagas.iter().find(|saga| saga.order.number == order);
         let known = desk(state).and_then(|desk| desk.saga(order)).map(|saga| &saga.progress);
         let phase = known.or(logged).map(|progress| progress.phase);
@@ -164,6 +167,13 @@ fn travels(source: &Source<'_, Sagas>, node: Node, is_it: &dyn Fn(&Message) -> b
     events.any(|event| matches!(event, Event::Arrive(it) if it.to == node && is_it(&it.message)))
 }
 
+/// Whether an order is on its way to the coordinator, or has not ended there.
+fn is_moving(source: &Source<'_, Sagas>, order: Number) -> bool {
+    let saga = desk(source.state).and_then(|desk| desk.saga(order));
+    saga.is_some_and(|saga| !matches!(saga.progress.phase, Phase::Ended(_)))
+        || travels(source, COORDINATOR, &|message| message.number() == order)
+}
+
 fn step(source: &Source<'_, Sagas>, order: Number, node: Node, phase: Option<Phase>) -> Step {
     let store = store(source.state, node);
     let Some(step) = store.step(order) else {
@@ -230,7 +240,7 @@ fn undo(source: &Source<'_, Sagas>, order: Number, node: Node) -> Undo {
 mod tests {
     use super::*;
     use crate::saga::Saga;
-    use crate::shop::view::tests::{first, one_order};
+    use crate::shop::view::tests::{act, first, one_order};
     use kernel::World;
 
     fn until(world: &mut World<Saga>, is_so: impl Fn(&Chain) -> bool) -> Chain {
@@ -238,6 +248,19 @@ mod tests {
             let source = Source::alone(frame, String::new());
             Some(Chain::of(&source, &source.shown())).filter(&is_so)
         })
+    }
+
+    #[test]
+    fn the_chain_follows_the_latest_order_of_the_user() {
+        for pace_ms in [0, 300] {
+            let mut world = one_order(&[("order-every", pace_ms), ("at-once", 4)]);
+            act(&mut world, "crash 2");
+            until(&mut world, |chain| chain.links[0].step.is_done());
+            act(&mut world, "order ramen");
+            act(&mut world, "order tacos");
+            let chain = until(&mut world, |_| true);
+            assert!(chain.order > 1 && chain.dish == Some(1) && !chain.links[0].step.is_done());
+        }
     }
 
     #[test]
