@@ -38,7 +38,7 @@ impl Lab for ThreePhaseCommit {
     const SMALL: Option<lab_kit::check::Small> = Some(crate::shop::SMALL);
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Crashes", &["three-phase", "one-order", "all-uncertain", "one-is-ahead"]),
+        ("Crashes", &["by-hand", "three-phase", "one-order", "all-uncertain", "one-is-ahead"]),
         (
             "Partitions and delays",
             &["taken-for-crashed", "known-to-be-up", "silence", "slow-network"],
@@ -61,7 +61,8 @@ impl Lab for ThreePhaseCommit {
     const FIRST_TRY: (&'static str, &'static str) =
         ("crash the coordinator", "Can the participants decide without it?");
     const FIRST_TRY_AFTER: Option<&'static str> = Some("votes yes");
-    const USAGE: Usage = Usage::of(&["order "]);
+    const USAGE: Usage =
+        super::steps::STEPS.with(Usage::of(&["restart |order ramen", "order tacos"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
     const MEASURE: Length = Length {

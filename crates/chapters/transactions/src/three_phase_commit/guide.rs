@@ -191,7 +191,7 @@ const DECIDED: &[Evidence] = &[
 ];
 
 pub(super) const PLAY: Play = Play {
-    preset: "three-phase",
+    preset: "by-hand",
     knob: "detector",
     tested_by: &[
         (ALL_AGREE, DECIDED),
@@ -211,6 +211,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "by-hand",
         "three-phase",
         "one-order",
         "all-uncertain",

@@ -36,6 +36,7 @@ pub mod protocol;
 mod questions;
 pub mod rules;
 mod showing;
+mod steps;
 mod telling;
 mod termination;
 #[cfg(test)]

@@ -16,7 +16,7 @@ lab_kit::presets! { super::rules::KNOBS;
     "three-phase", "Three-phase commit", "repair=3000&seed=2",
         "The coordinator asks for votes, sends a pre-commit, and then commits. Crash it in any phase: the running \
          participants decide without it.";
-    "one-order", "One order, by hand", one_order!("ask-every=0&refusals=100&seed=2"),
+    "one-order", "One order", one_order!("ask-every=0&refusals=100&seed=2"),
         "A single order, and nothing fails by itself. Crash any server at any step. Then let Check \
          prove that no running server has to wait for a crashed one.",
         &[(1, 0, "order ramen")];
@@ -61,4 +61,7 @@ lab_kit::presets! { super::rules::KNOBS;
         "detector=time-outs&time-out=500&refusals=0&jitter=300&seed=2",
         "No message is lost and no server crashes. But some messages take longer than the timeout. The first two \
          orders are refused. Order 3 is committed at one participant and aborted at the other.";
+    "by-hand", "Place an order",
+        "ask-every=600&dishes=2&stock=2&riders=2&at-once=1&order-every=0&patience=0&back-after=0&refusals=0&seed=1",
+        "Order a dish. It needs a rider too, and goes through three phases: vote, pre-commit and commit.";
 }

@@ -5,6 +5,7 @@ use super::laws::{counter, desk, store};
 use super::protocol::{Message, News, Stage, Why};
 use super::rules::ThreePhase;
 use crate::cluster::{Envelope, Fact};
+use crate::shop::COORDINATOR;
 use crate::shop::view::board::{Board, PRE_COMMIT, colour_of};
 use crate::shop::view::signs::{self, message};
 use crate::shop::view::{self, Shown, Source, picture};
@@ -50,8 +51,13 @@ impl View for ThreePhaseCommit {
 
     fn stage(frame: &Frame<'_, ThreePhaseCommit>, scene: &Scene) -> Html {
         let source = Source::alone(frame, frame.model.summary(frame.state));
-        let shown = source.shown();
-        picture::draw(&board(&source, &shown), shown, scene)
+        let mut shown = source.shown();
+        let board = board(&source, &shown);
+        // A backup's decision is safe, though its copy for the crashed coordinator is lost.
+        if board.decision().is_some() && board.services().iter().any(|part| part.leads) {
+            shown.losses.retain(|loss| loss.to != COORDINATOR);
+        }
+        picture::draw(&board, shown, scene)
     }
 }
 
