@@ -9,6 +9,7 @@ use crate::two_phase_commit::rules::TwoPhase;
 use kernel::sweep::Length;
 use kernel::{Knob, Span, Stop, Time};
 use lab_kit::guide::Usage;
+use lab_kit::measure::numbers::counted;
 use lab_kit::{Card, Data, Lab, Lesson, Preset};
 
 impl Lab for CommitRace {
@@ -48,7 +49,8 @@ impl Lab for CommitRace {
     const FIRST_TRY: (&'static str, &'static str) =
         ("crash all three coordinators", "Which shop still ends its order?");
     const FIRST_TRY_AFTER: Option<&'static str> = Some("votes yes");
-    const USAGE: Usage = Usage::of(&["order "]);
+    const USAGE: Usage =
+        super::steps::STEPS.with(Usage::of(&["restart |order ramen", "order tacos"]));
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
     const FAMILIES: &'static [&'static [&'static str]] = metrics::FAMILIES;
@@ -80,7 +82,8 @@ impl Lab for CommitRace {
 
     fn summary(&self, state: &State) -> String {
         let line = |name: &str, score: &Score| {
-            format!("{name}: {} orders committed, {} aborted.", score.committed, score.aborted)
+            let orders = counted(score.committed, "order");
+            format!("{name}: {orders} committed, {} aborted.", score.aborted)
         };
         [
             line("Two-phase commit", &state.two.score.0),

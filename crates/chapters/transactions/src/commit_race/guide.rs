@@ -228,7 +228,7 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "one-order",
+    preset: "by-hand",
     knob: "detector",
     tested_by: &[
         (TWO_IS_WHOLE, &[Counted("two_committed", 1)]),
@@ -244,6 +244,6 @@ pub(super) const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
-    paced: &["one-order", "cut-off"],
+    paced: &["by-hand", "one-order", "cut-off"],
     ..lesson::GUIDE
 };

@@ -26,6 +26,7 @@ mod presets;
 mod questions;
 pub mod racer;
 pub mod score;
+mod steps;
 #[cfg(test)]
 mod tests;
 mod trials;

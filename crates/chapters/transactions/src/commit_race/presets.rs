@@ -1,4 +1,4 @@
-//! Named recipes. In each a crashed server restarts, or *Break it* would end the race.
+//! Named recipes. In each that plays by itself a crashed server restarts, or *Break it* would end the race.
 
 lab_kit::presets! { super::knobs::KNOBS;
     "fair-weather", "No faults", "repair=3000&seed=3",
@@ -23,4 +23,7 @@ lab_kit::presets! { super::knobs::KNOBS;
     "one-order", "One order", "order-every=0&refusals=0&back-after=0&patience=0&repair=3000&seed=3",
         "Three shops get the same order. Compare how long each one holds the dish and the rider.",
         &[(1, 0, "order ramen")];
+    "by-hand", "Place an order",
+        "services=3&at-once=1&order-every=0&refusals=0&back-after=0&patience=1000&seed=3",
+        "Order a dish. Three shops get that order, each with another protocol. It needs a dish, a rider and a payment.";
 }

@@ -62,3 +62,12 @@ fn what_is_crashed_is_crashed_in_all() {
     let State { two, three, saga } = state(&run);
     assert!(!two.state.is_calm() && !three.state.is_calm() && !saga.state.is_calm());
 }
+
+#[test]
+fn the_summary_counts_one_order_in_the_singular() {
+    let mut run = run("one-order", 3);
+    run.advance(Time::END, 200);
+    let frame = World::<CommitRace>::frame(run.machine(), run.machine().now()).unwrap();
+    let summary = lab_kit::Lab::summary(frame.model, frame.state);
+    assert!(summary.ends_with("Saga: 1 order committed, 0 aborted."), "{summary}");
+}

@@ -59,6 +59,9 @@ mod lesson {
     lab_kit::include_lesson!("src/two_phase_commit/lesson.md");
 }
 
+#[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
+pub(crate) use {questions::HALF_DONE_QUESTION, steps::customers};
+
 use crate::cluster::Cluster;
 
 /// A shop whose orders are committed in two phases.

@@ -7,11 +7,14 @@ use lab_kit::question::{CheckQuestion, Cure, Curve, Failures, ManyQuestion, Quan
 
 pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
+/// The comparison of the three protocols has no *Check*, and asks this too.
+pub(crate) const HALF_DONE_QUESTION: &str =
+    "Can a crash make one participant commit an order and another abort it?";
 const ALL_AGREE: &str = "No order is both committed and aborted";
 const ONE_ORDER: &str = "two participants and one order";
 
 const CHECK: &[CheckQuestion] = &[
-    CheckQuestion::new("half-done", "Can a crash make one participant commit an order and another abort it?", ALL_AGREE)
+    CheckQuestion::new("half-done", HALF_DONE_QUESTION, ALL_AGREE)
         .of(ONE_ORDER, "one-order")
         .with_budgets("orders=1&crashes=1")
         .with_cures(&[

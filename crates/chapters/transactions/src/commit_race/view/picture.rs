@@ -3,10 +3,11 @@
 use super::lane::{Bar, Held, Lane, lanes};
 use crate::cluster::{Fact, Node, Power};
 use crate::commit_race::model::{CommitRace, Of};
+use crate::commit_race::steps::latest_order;
 use crate::shop::view::board::Remark;
 use crate::shop::view::parts::remark;
 use crate::shop::view::things::{padlock, thing};
-use crate::shop::{Outcome, Service, Shop};
+use crate::shop::{Outcome, Row, Served, Service, Shop, served};
 use kernel::world::RECENT;
 use kernel::{Frame, Time};
 use widgets::circle::Place;
@@ -36,15 +37,28 @@ fn heading(lane: &Lane, area: Rect, canvas: Canvas) -> Tag {
     name.size(canvas.pick(Size::Large, Size::Normal)).draw()
 }
 
+/// The earliest instant of the axis. Where the user places all orders, it shows only the latest.
+fn origin(frame: &Frame<'_, CommitRace>) -> f64 {
+    if frame.model.two.protocol.shop.pace_ms > 0 || frame.state.two.score.0.orders.len() < 2 {
+        return 0.0;
+    }
+    let placed = frame.recent.iter().rfind(
+        |told| matches!(&told.fact, Of::Two(it) if matches!(served(it), Some(Served::Placed(_)))),
+    );
+    placed.or(frame.recent.front()).map_or(0.0, |told| millis(told.at))
+}
+
 /// The three lanes on one time axis.
 pub(super) fn timeline(frame: &Frame<'_, CommitRace>, canvas: Canvas) -> Tag {
     let ground = &frame.model.two.ground;
     let hop = (ground.wire.0 + ground.wire.1 + ground.disk * 2).as_micros() as f64 / 2e3;
     let now = millis(frame.now);
+    let origin = origin(frame);
+    let age = now - origin;
     // Beyond the present there is room for the word of what has just begun.
-    let end =
-        (now * canvas.pick(1.18, 1.3)).min(now + canvas.pick(4.0, 6.0) * hop).max(HOPS_MIN * hop);
-    let start = (end - HOPS_MAX * hop).max(0.0);
+    let end = origin
+        + (age * canvas.pick(1.18, 1.3)).min(age + canvas.pick(4.0, 6.0) * hop).max(HOPS_MIN * hop);
+    let start = (end - HOPS_MAX * hop).max(origin);
     let (left, right) = canvas.pick((58.0, 600.0), (42.0, 290.0));
     let (top, bottom) = (area(0, canvas).y, area(2, canvas).bottom());
     let plot = Rect::new(left, top, right - left, bottom - top + 9.0);
@@ -61,7 +75,9 @@ pub(super) fn timeline(frame: &Frame<'_, CommitRace>, canvas: Canvas) -> Tag {
     let clock =
         Clock { axis: &axis, start, known: forgotten.map_or(0.0, |told| millis(told.at)), now };
     let shop = &frame.model.two.protocol.shop;
-    let lane = |(nth, one): (usize, &Lane)| lane(one, shop, &clock, area(nth, canvas), canvas);
+    let dish = latest_order(frame).map(|order| order.dish);
+    let lane =
+        |(nth, one): (usize, &Lane)| lane(one, shop, dish, &clock, area(nth, canvas), canvas);
     tag!(g, class: "race")
         .child(arrow(Way::straight(plot.at(0.0, 1.0), plot.at(1.0, 1.0))).colour(Colour::Soft))
         .child(tag!(g).children(ticks.take_while(|time| *time < end).map(tick)))
@@ -161,7 +177,14 @@ fn result(lane: &Lane, now: f64) -> Remark {
 }
 
 /// One shop: a row for the thing of each service, and at its end the thing as it stands now.
-fn lane(lane: &Lane, shop: &Shop, clock: &Clock<'_>, area: Rect, canvas: Canvas) -> Tag {
+fn lane(
+    lane: &Lane,
+    shop: &Shop,
+    dish: Option<Row>,
+    clock: &Clock<'_>,
+    area: Rect,
+    canvas: Canvas,
+) -> Tag {
     let head = canvas.pick(32.0, 28.0);
     let rows = Rect { y: area.y + head, height: area.height - head, ..area };
     let row = |node: Node| {
@@ -182,7 +205,7 @@ fn lane(lane: &Lane, shop: &Shop, clock: &Clock<'_>, area: Rect, canvas: Canvas)
         tag!(g)
             .child(name.size(canvas.pick(Size::Normal, Size::Small)))
             .child(track(lane, node, clock, row.inset(0.0, (row.height - 36.0).max(0.0) / 2.0)))
-            .child(thing((service, None), at, side, colour, fill))
+            .child(thing((service, dish), at, side, colour, fill))
             .maybe((colour == Colour::Lock).then(|| padlock(at, side)))
     };
     let corner = area.at(1.0, 0.0).moved(0.0, 14.0);
