@@ -106,7 +106,7 @@ test("actions that come later have their buttons from the start, and a lab witho
   assert.ok(await page.locator(".actions > .row button").first().isDisabled());
   await close();
   const other = await newTab(STILL);
-  await openLab(other.page, site, "tab=play", "textbook-two-phase-commit");
+  await openLab(other.page, site, "steps=seed&seed=1c&tab=play", "textbook-two-phase-commit");
   await other.page.locator("[data-fold=invariants]").waitFor();
   assert.equal(await other.page.locator(".actions:visible").count(), 0);
   await other.close();

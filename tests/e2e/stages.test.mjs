@@ -42,7 +42,7 @@ test("a menu looks the same in every lab, stands in the window, and scrolls noth
 
 test("the textbook's run ends with its last change, and Break it still answers", async () => {
   const { page, complaints, close } = await newTab();
-  await page.goto(`${site}#/lab/textbook-two-phase-commit?story=off`);
+  await page.goto(`${site}#/lab/textbook-two-phase-commit?steps=seed&seed=1c&story=off`);
   await page.getByRole("button", { name: "Step", exact: true, disabled: true }).waitFor();
   await page.getByRole("button", { name: "Break it" }).click();
   await page.getByText(/which changes nothing/).first().waitFor({ state: "attached" });

@@ -55,6 +55,7 @@ impl Lab for TextbookTwoPhaseCommit {
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
         ("take the worst allowed step", "Do all managers still agree?");
+    const USAGE: lab_kit::guide::Usage = super::steps::USAGE;
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
     const TALLIES: &'static [Tally] = counts::TALLIES;

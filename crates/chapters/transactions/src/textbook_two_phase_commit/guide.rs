@@ -185,7 +185,7 @@ const SHIELDS: &[Shield] = &[
 pub(super) const SCENARIO: Scenario = Scenario::new("managers steps", &[Work::Seen(CAN_COMMIT)]);
 
 pub(super) const PLAY: Play = Play {
-    preset: "the-seed-draws",
+    preset: "by-hand",
     knob: "managers",
     tested_by: &[
         (CONSISTENT, &[Counted("committed", 1), Counted("aborted", 1)]),
@@ -201,6 +201,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "by-hand",
         "the-seed-draws",
         "all-commit",
         "one-aborts",

@@ -24,6 +24,7 @@ mod lesson_tests;
 pub mod model;
 mod presets;
 mod questions;
+mod steps;
 mod telling;
 #[cfg(test)]
 mod tests;

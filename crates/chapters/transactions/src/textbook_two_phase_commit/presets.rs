@@ -42,4 +42,7 @@ lab_kit::presets! { super::card::KNOBS;
             "prepare:1" "prepare:2" "prepare:3" "prepare:4" "choose-abort:5" "hear:1" "hear:2"
             "hear:3" "hear:4" "tm-commit" "commit:1" "commit:2" "commit:3" "commit:4"
         );
+    "by-hand", "Take the steps yourself", "managers=2&seed=1",
+        "Let a manager prepare. Each button, here and in the picture, is a step that the specification allows. \
+         Seven steps commit the transaction.";
 }

@@ -118,10 +118,9 @@ fn presets_end_as_they_say() {
         ("abort-after-all-prepared", Some(RmState::Aborted)),
         ("commit-too-early", None),
     ];
-    assert_eq!(ends.map(|(key, _)| key).to_vec(), {
-        entry().presets.iter().map(|preset| preset.key).collect::<Vec<_>>()
-    });
-    for (preset, (key, end)) in entry().presets.iter().zip(ends) {
+    let scripted = entry().presets.iter().filter(|preset| preset.key != entry().play.preset);
+    assert!(scripted.clone().map(|preset| preset.key).eq(ends.map(|(key, _)| key)));
+    for (preset, (key, end)) in scripted.zip(ends) {
         let recipe = entry().recipe(preset);
         let mut run = Run::new(entry().machine(&recipe, None).expect("it builds"), recipe);
         run.advance(kernel::Time::END, 60);
