@@ -3,7 +3,7 @@
 use super::{LabPage, PageMsg};
 use crate::guide::Mode;
 use crate::panels::laws;
-use crate::panels::own_input::{OwnInput, paste_button};
+use crate::panels::own_input::paste_button;
 use crate::player::seed::Seed;
 use crate::player::transport::choice_of_speed;
 use crate::session::Session;
@@ -44,7 +44,6 @@ impl LabPage {
             None => parts.extend([
                 self.still(Part::Ordinary(lab, self.show.buttons.clone())),
                 self.guide_bar(ctx),
-                html! { <OwnInput {lab} act={&self.hand.act} /> },
             ]),
         }
         parts.push(folds.into());

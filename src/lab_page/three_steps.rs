@@ -209,7 +209,7 @@ impl LabPage {
             .iter()
             .find(|law| law.is_listed && matches!(law.verdict, Verdict::Broken(_)));
         let broken = broken
-            .filter(|_| result.is_some())
+            .filter(|_| result.is_some() && matches!(tone, Some("lost" | "wait")))
             .map(|law| ["✕\u{a0}Violated: “", label(law.name), "”"].concat());
         let share =
             tag!(button, class: "place", "aria-disabled": result.is_none().then_some("true"))

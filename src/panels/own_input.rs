@@ -5,31 +5,10 @@ use crate::shell::browser;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::words::truth;
 use lab_kit::steps::Steps;
-use lab_kit::view::Field;
 use web_sys::HtmlInputElement;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
-
-/// Properties of [`OwnInput`].
-#[derive(Properties, PartialEq)]
-pub struct OwnInputProps {
-    /// The lab.
-    pub lab: LabRef,
-    /// Does an action, given in the lab's text form.
-    pub act: Callback<String>,
-}
-
-/// The lab's field.
-#[component]
-pub fn OwnInput(OwnInputProps { lab, act }: &OwnInputProps) -> Html {
-    let typed = use_typed();
-    let form = lab.field.map(|Field { label, example, button, submit }| {
-        let act = act.clone();
-        typed.form(0, [label, example], &[button], move |_, text| submit(text, &act))
-    });
-    tag!(div, class: "own-input", hidden: form.is_none()).maybe(form).into()
-}
 
 /// Properties of [`ValueField`].
 #[derive(Properties, PartialEq)]

@@ -3,7 +3,7 @@
 use super::Session;
 use crate::ui::words::sentence;
 use kernel::{Deed, Verdict};
-use lab_kit::steps::Outcome;
+use lab_kit::steps::{Outcome, Steps};
 
 /// No step tells more facts than this.
 const FACTS_MOST: usize = 64;
@@ -62,7 +62,9 @@ impl Session {
         if self.is_waiting() && self.home == self.entry.play_preset() && self.break_by_hand() {
             return;
         }
-        if let Some(words) = self.entry.first_try_after.filter(|_| self.is_opening()) {
+        let script = Steps::of(self.entry).and_then(|steps| steps.script_in(self.entry));
+        let is_script = self.is_opening() || self.is_home && Some(self.home) == script;
+        if let Some(words) = self.entry.first_try_after.filter(|_| is_script) {
             self.skip_to_line(words);
         }
         if self.workspace().is_some()

@@ -101,6 +101,8 @@ pub struct Session {
     shown: (u64, u64),
     /// The branch in which a preset's actions were scheduled again, and their steps.
     rescheduled: (u64, Vec<u64>),
+    /// The branch in which the user has pressed *Play* last.
+    played_branch: Option<u64>,
     outdated: Option<Outdated>,
     parked: Option<Parked>,
     notices: Notices,
@@ -145,6 +147,7 @@ impl Session {
             coming: None,
             shown: (0, 0),
             rescheduled: (0, Vec::new()),
+            played_branch: None,
             outdated: None,
             parked: None,
             notices: Notices::default(),
@@ -298,6 +301,7 @@ impl Session {
         }
         let (before, was_playing) = (self.run.playhead(), self.is_playing);
         let elapsed_ms = elapsed_ms.clamp(0.0, FRAME_MS_MAX);
+        self.is_playing &= !self.only_idles();
         if let Some(to) = self.ahead {
             if self.advance(to, has_time) != Halt::Budget {
                 self.ahead = None;
@@ -367,7 +371,7 @@ impl Session {
     pub(crate) fn toggle(&mut self) {
         let was_moving = self.is_active();
         (self.ahead, self.journey) = (None, None);
-        self.is_playing = !was_moving;
+        (self.is_playing, self.played_branch) = (!was_moving, Some(self.branch));
     }
 
     /// Ends whatever plays or replays by itself: a user who acts stops it.

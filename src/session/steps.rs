@@ -17,6 +17,16 @@ impl Session {
         (self.steps()?.outcome)(self.run.machine())
     }
 
+    /// Whether only heartbeats are due, and the user has not asked to see them.
+    pub(super) fn only_idles(&self) -> bool {
+        self.walk.is_none()
+            && self.played_branch != Some(self.branch)
+            && self.steps().is_some()
+            && !self.is_at_rest()
+            && self.run.recipe().cues.last().is_none_or(|cue| cue.step <= self.run.playhead().step)
+            && self.entry.waits_for_user(self.run.machine())
+    }
+
     /// The machine that a press acts on: that at the end of what is being shown.
     pub(super) fn present(&self) -> &dyn Machine {
         self.coming.as_deref().filter(|_| self.is_walking()).unwrap_or(self.run.machine())

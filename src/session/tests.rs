@@ -406,7 +406,8 @@ fn breaking_a_used_up_shop_begins_again_and_leaves_a_ghost() {
 fn break_it_skips_ahead_to_its_moment_but_never_back() {
     let broken_after = |steps| {
         let mut session = Session::new(lab_list::find("three-phase-commit").unwrap()).unwrap();
-        session.open_play();
+        let steps_of_lab = lab_kit::steps::Steps::of(session.entry).unwrap();
+        session.apply(Msg::Preset(steps_of_lab.script_in(session.entry).unwrap()));
         session.run.advance(Time::END, steps);
         session.apply(Msg::Break);
         session.run().playhead().step
@@ -467,4 +468,15 @@ fn a_press_during_a_preset_keeps_the_actions_that_are_still_to_come() {
         let is_wanted = |deed: &Deed| matches!(deed, Deed::Say(text) if text.starts_with(wanted));
         assert_eq!(cues.iter().filter(|cue| is_wanted(&cue.deed)).count(), count, "{cues:?}");
     }
+}
+
+#[test]
+fn heartbeats_wait_for_a_press_on_play() {
+    let mut session = Session::new(lab_list::find("failover").unwrap()).unwrap();
+    session.open_play();
+    play(&mut session, 2);
+    assert_eq!(session.run().playhead().step, 0);
+    session.apply(Msg::Toggle);
+    play(&mut session, 2);
+    assert!(session.run().playhead().step > 0);
 }

@@ -27,6 +27,8 @@ pub mod golden;
 pub mod guide;
 mod lab;
 pub mod measure;
+#[doc(hidden)]
+pub mod presses;
 pub mod question;
 #[doc(hidden)]
 pub mod released_names;

@@ -6,8 +6,6 @@ mod isolation;
 mod live_migration;
 mod lock_table;
 mod locks;
-#[cfg(test)]
-mod testing;
 mod versions;
 mod write_ahead_log;
 

@@ -1,6 +1,5 @@
 //! The chapter *Replication and leaders*.
 
-mod by_hand;
 pub mod coordination;
 pub mod failover;
 pub mod failure_detector;

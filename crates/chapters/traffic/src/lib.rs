@@ -22,8 +22,6 @@ pub mod load_balancing;
 mod log_file;
 #[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 mod message_queue;
-#[cfg(test)]
-mod pressing;
 #[cfg(any(feature = "all-labs", not(feature = "first-labs")))]
 mod rate_limiter;
 #[cfg(any(feature = "all-labs", not(feature = "first-labs")))]

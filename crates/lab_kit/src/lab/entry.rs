@@ -377,8 +377,10 @@ impl Entry {
         data: Option<&Data>,
     ) -> Result<Box<dyn Machine>, Unbuildable> {
         let (given, wanted) = (recipe.knobs.len(), self.knobs.len());
-        // A recipe from before the lab's second model lacks the parameter that chooses it.
-        if given != wanted && given + usize::from(self.usage.second().is_some()) != wanted {
+        // A released recipe lacks the last parameter, which chooses a run by hand.
+        let has_switch = self.usage.second().is_some()
+            || self.knobs.last().is_some_and(|knob| knob.key == Second::SWITCH);
+        if given != wanted && given + usize::from(has_switch) != wanted {
             return Err(Unbuildable::Knobs { given, wanted });
         }
         for (knob, value) in self.knobs.iter().zip(&recipe.knobs) {

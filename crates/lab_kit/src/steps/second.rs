@@ -7,7 +7,7 @@ use super::{Steps, frame};
 use crate::{Entry, Preset};
 use kernel::machine::ActionOffer;
 use kernel::world::Searcher;
-use kernel::{Knob, Machine, Model, Nature, Recipe, World};
+use kernel::{Knob, Machine, Model, Nature, Range, Recipe, World};
 
 /// A model that stands in for a lab's own in *Play*.
 pub trait SecondModel: Model {
@@ -71,6 +71,17 @@ impl Second {
     pub fn world<M: Model>(model: M, seed: u64) -> World<M> {
         let unsearched: Searcher = |_, _, _| unreachable!("this world only runs");
         World::searched_by(model, seed, Nature::default(), unsearched)
+    }
+
+    /// The key of the switch that chooses it, in most labs.
+    pub const SWITCH: &str = "by-hand";
+
+    /// The parameters of a released model, and then that switch, for which the model can take no field.
+    pub const fn after<const N: usize>(knobs: &[Knob], help: &'static str) -> [Knob; N] {
+        let (key, label, range) = (Second::SWITCH, "by hand", Range::Switch);
+        let mut all = [Knob { key, label, unit: "", help, range, default: 0, major: false }; N];
+        all.split_at_mut(N - 1).0.copy_from_slice(knobs);
+        all
     }
 
     /// Values for all of a lab's parameters. Released callers leave out the last one, which chooses the second model.

@@ -5,6 +5,7 @@ use lab_kit::Entry;
 use lab_kit::steps::{Outcome, Steps};
 
 tests! {
+    each_lab: every_lab_but_an_editor_has_the_steps;
     lab_with_steps: no_request_comes_by_itself_and_the_script_is_one_press_away;
     lab_with_steps: the_sentence_names_the_value_of_the_user_and_no_invariant_is_violated;
     lab_with_steps: the_fault_keeps_the_run_and_a_link_has_its_sentence;
@@ -62,6 +63,11 @@ impl User {
         fault.take(&mut self.run).expect(&fault.label);
         Some(self.finish())
     }
+}
+
+fn every_lab_but_an_editor_has_the_steps(entry: &'static Entry) {
+    let is_listed = labs::find(entry.card.slug).is_some();
+    assert_eq!(Steps::of(entry).is_some(), is_listed && entry.document.is_none());
 }
 
 fn no_request_comes_by_itself_and_the_script_is_one_press_away(entry: &'static Entry) {

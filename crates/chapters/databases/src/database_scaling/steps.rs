@@ -142,7 +142,7 @@ fn answered(state: &State, answer: &Answer) -> (Tone, String) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::sentence;
+    use lab_kit::presses::sentence;
 
     fn after(scene: &str, presses: &[&str]) -> String {
         sentence::<DatabaseScaling>(scene, presses)

@@ -124,7 +124,7 @@ fn answered(asked: &Asked, shown: &[Layout]) -> Outcome {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::sentence;
+    use lab_kit::presses::sentence;
 
     fn after(presses: &[&str]) -> String {
         sentence::<Databases>("by-hand", presses)

@@ -112,7 +112,7 @@ fn result(lab: &Isolation, state: &State) -> (Tone, String) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::sentence;
+    use lab_kit::presses::sentence;
 
     const LOST: &str = "Lost update: Ann overwrote the committed 120. \
                         The result is x = 130, but a serial order gives x = 150.";

@@ -143,7 +143,7 @@ fn step(settings: &Settings, fact: &Fact, all: &[&Fact]) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use crate::locks::Locks;
-    use crate::testing::sentence;
+    use lab_kit::presses::sentence;
 
     fn after(scene: &str, presses: &[&str]) -> String {
         sentence::<Locks>(scene, presses)

@@ -202,7 +202,7 @@ fn recovered(frame: &Frame<'_, WriteAheadLog>, audit: Audit) -> (Tone, String) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::sentence;
+    use lab_kit::presses::sentence;
 
     fn after(scene: &str, presses: &[&str]) -> String {
         sentence::<WriteAheadLog>(scene, presses)

@@ -5,7 +5,6 @@ use super::laws::{AGREED, FENCED, FORMULAS, LED, LISTED, NEXT, NO_HERD, REJECTED
 use super::lesson;
 use super::model::{Coordination, State};
 use super::words::Action;
-use crate::by_hand::with_switch;
 use kernel::Knob;
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
@@ -13,7 +12,7 @@ use lab_kit::guide::{Guide, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
-const KNOBS: &[Knob] = &with_switch::<{ Coordination::KNOBS.len() + 1 }>(
+const KNOBS: &[Knob] = &lab_kit::steps::Second::after::<{ Coordination::KNOBS.len() + 1 }>(
     Coordination::KNOBS,
     "The cluster starts empty, and a broker joins only when you add it.",
 );

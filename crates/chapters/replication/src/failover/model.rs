@@ -45,7 +45,7 @@ kernel::knobs! {
         minor every: Span = 150, Linear(0, 1_000), "a write every", "ms";
         /// After so many elections no server times out. This bounds the terms for model checking. At 0 there is no limit.
         minor elections: u8 = 0, Linear(0, 9), "elections at most";
-    }
+    } and 1 more
 }
 
 /// What a server does, with what it keeps in memory for that.

@@ -199,20 +199,9 @@ fn after_return(lab: &FailureDetector, state: &State, episode: &Episode) -> (Ton
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kernel::Deed;
 
-    /// The sentence after these actions. “break” is the fault.
     fn said(scene: &str, presses: &[&str]) -> String {
-        let entry = lab_kit::testing::entry::<FailureDetector>();
-        let mut run = entry.run(scene).unwrap();
-        for press in presses {
-            match *press {
-                "break" => STEPS.fault_at(entry, run.machine()).unwrap().take(&mut run).unwrap(),
-                action => run.take(Deed::Say(action.into())).unwrap(),
-            }
-            STEPS.finish(entry, &mut run);
-        }
-        outcome(run.machine()).filter(|it| it.is_final).unwrap().text
+        lab_kit::presses::sentence::<FailureDetector>(scene, presses)
     }
 
     #[test]

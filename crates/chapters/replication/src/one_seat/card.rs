@@ -6,7 +6,6 @@ use super::lesson;
 use super::model::State;
 use super::rules::{Guard, Lock, OneSeat};
 use super::words::Action;
-use crate::by_hand::with_switch;
 use kernel::Knob;
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
@@ -14,7 +13,7 @@ use lab_kit::guide::{Guide, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
-const KNOBS: &[Knob] = &with_switch::<{ OneSeat::KNOBS.len() + 1 }>(
+const KNOBS: &[Knob] = &lab_kit::steps::Second::after::<{ OneSeat::KNOBS.len() + 1 }>(
     OneSeat::KNOBS,
     "A buyer comes only when you send it, for the seat that you choose.",
 );

@@ -108,7 +108,7 @@ kernel::knobs! {
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// If on, Check assumes that messages and timers keep their times. If off, any step may be late.
         minor punctual: bool = 0, Switch, "Check trusts timing";
-    }
+    } and 1 more
 }
 
 /// What a buyer does.

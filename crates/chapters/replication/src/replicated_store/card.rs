@@ -8,7 +8,6 @@ use super::model::{Repair, ReplicatedStore, State};
 use super::published::{FORMULAS, GRIDS};
 use super::version::Conflicts;
 use super::words::Action;
-use crate::by_hand::with_switch;
 use kernel::Knob;
 use lab_kit::check::grid::Grid;
 use lab_kit::check::{Printed, Small, Trial};
@@ -16,7 +15,7 @@ use lab_kit::guide::{Guide, Usage};
 use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
-const KNOBS: &[Knob] = &with_switch::<{ ReplicatedStore::KNOBS.len() + 1 }>(
+const KNOBS: &[Knob] = &lab_kit::steps::Second::after::<{ ReplicatedStore::KNOBS.len() + 1 }>(
     ReplicatedStore::KNOBS,
     "Only you send requests, which put and get one number instead of a cart.",
 );

@@ -63,7 +63,7 @@ kernel::knobs! {
         minor latency: Span = 20, Log(1, 500), "other message latency", "ms";
         /// Latencies are exponential: most are short, a few are long. Otherwise they stay near their mean.
         minor long_tail: bool = 0, Switch, "tail latency";
-    }
+    } and 1 more
 }
 
 /// What a request waits for.

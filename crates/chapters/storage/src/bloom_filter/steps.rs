@@ -241,21 +241,9 @@ impl Seen<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kernel::Deed;
-    use lab_kit::testing::entry;
 
-    /// The sentence after some actions. An empty one is the fault.
-    fn after(scene: &str, actions: &[&str]) -> String {
-        let entry = entry::<BloomFilter>();
-        let mut run = entry.run(scene).unwrap();
-        for action in actions {
-            match *action {
-                "" => STEPS.fault_at(entry, run.machine()).unwrap().take(&mut run).unwrap(),
-                action => run.take(Deed::Say(action.into())).unwrap(),
-            }
-            STEPS.finish(entry, &mut run);
-        }
-        outcome(run.machine()).unwrap().text
+    fn after(scene: &str, presses: &[&str]) -> String {
+        lab_kit::presses::sentence::<BloomFilter>(scene, presses)
     }
 
     #[test]
@@ -267,9 +255,11 @@ mod tests {
     #[test]
     fn the_fault_turns_the_name_that_was_asked_for_into_a_false_positive() {
         assert!(after("by-hand", &["ask grace"]).starts_with("“grace” is free for sure"));
-        let harm = after("by-hand", &["ask grace", ""]);
+        let harm = after("by-hand", &["ask grace", "break"]);
         assert!(harm.starts_with("False positive:") && harm.contains("bits of “grace”"), "{harm}");
-        assert!(after("by-hand&mistake=trust-filter", &[""]).starts_with("A free name is refused"));
+        assert!(
+            after("by-hand&mistake=trust-filter", &["break"]).starts_with("A free name is refused")
+        );
     }
 
     #[test]

@@ -192,21 +192,12 @@ fn repaired(model: &Merkle, state: &State, change: Option<(u32, bool)>) -> Outco
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kernel::Deed;
     use lab_kit::testing::{broken, entry};
 
-    /// The sentence after some actions, and the violated properties. An empty action is the fault.
+    /// The sentence after some actions, and the violated properties.
     fn after(scene: &str, actions: &[&str]) -> (String, usize) {
-        let entry = entry::<Merkle>();
-        let mut run = entry.run(scene).unwrap();
-        for action in actions {
-            match *action {
-                "" => STEPS.fault_at(entry, run.machine()).unwrap().take(&mut run).unwrap(),
-                action => run.take(Deed::Say(action.into())).unwrap(),
-            }
-            STEPS.finish(entry, &mut run);
-        }
-        (outcome(run.machine()).unwrap().text, broken(&run).len())
+        let (run, text) = lab_kit::presses::pressed(entry::<Merkle>(), scene, actions);
+        (text, broken(&run).len())
     }
 
     #[test]
@@ -222,8 +213,8 @@ mod tests {
 
     #[test]
     fn only_a_fresh_tree_finds_a_flipped_bit() {
-        assert!(after("by-hand", &[""]).0.contains("found the damage"));
-        let (text, violated) = after("by-hand&mistake=cached", &[""]);
+        assert!(after("by-hand", &["break"]).0.contains("found the damage"));
+        let (text, violated) = after("by-hand&mistake=cached", &["break"]);
         assert!(text.starts_with("The repair overlooked key 5") && violated > 0, "{text}");
     }
 }

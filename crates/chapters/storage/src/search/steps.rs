@@ -152,17 +152,9 @@ fn stuffed(model: &FullTextSearch, state: &State) -> Option<Outcome> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kernel::Deed;
-    use lab_kit::testing::entry;
 
-    fn after(scene: &str, actions: &[&str]) -> String {
-        let entry = entry::<FullTextSearch>();
-        let mut run = entry.run(scene).unwrap();
-        for action in actions {
-            run.take(Deed::Say((*action).into())).unwrap();
-            STEPS.finish(entry, &mut run);
-        }
-        outcome(run.machine()).unwrap().text
+    fn after(scene: &str, presses: &[&str]) -> String {
+        lab_kit::presses::sentence::<FullTextSearch>(scene, presses)
     }
 
     #[test]

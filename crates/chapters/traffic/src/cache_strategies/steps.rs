@@ -178,7 +178,7 @@ fn of_write(frame: &Frame<'_, CacheStrategies>, key: Key, version: u32) -> Outco
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::pressing::{BREAK, pressed};
+    use lab_kit::presses::{BREAK, pressed};
     use lab_kit::testing::entry;
 
     fn sentence(scene: &str, presses: &[&str]) -> String {

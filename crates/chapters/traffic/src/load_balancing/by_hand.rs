@@ -4,7 +4,6 @@ use super::knobs::LoadBalancing;
 use super::model::FEW;
 use super::rules::State;
 use super::words::{Event, Fact};
-use kernel::Range::Switch;
 use kernel::{Cx, Knob, Span};
 use lab_kit::Lab;
 use lab_kit::steps::Extension;
@@ -16,20 +15,11 @@ pub(super) const SERIES: u32 = 12;
 const GAP: Span = Span::millis(500);
 
 /// The lab's parameters. [`LoadBalancing`] is released, so it has no field for the last one.
-pub(super) const KNOBS: &[Knob] = &{
-    let by_hand = Knob {
-        key: "own-requests",
-        label: "Only your requests",
-        unit: "",
-        help: "No client sends but you, and the picture shows what became of your latest requests.",
-        range: Switch,
-        default: 0,
-        major: false,
-    };
-    let mut all = [by_hand; LoadBalancing::KNOBS.len() + 1];
-    all.split_at_mut(LoadBalancing::KNOBS.len()).0.copy_from_slice(LoadBalancing::KNOBS);
-    all
-};
+pub(super) const KNOBS: &[Knob] =
+    &lab_kit::steps::Second::after::<{ LoadBalancing::KNOBS.len() + 1 }>(
+        LoadBalancing::KNOBS,
+        "No client sends but you, and the picture shows what became of your latest requests.",
+    );
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct ByHand {

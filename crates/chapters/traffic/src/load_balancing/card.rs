@@ -37,7 +37,7 @@ lab_kit::presets! { super::by_hand::KNOBS;
         "The clients connect while server 1 is down. They keep their connections, so it stays idle after its restart.";
     "by-hand", "One POST", "load=0&servers=3&clients=3&seed=1&cues=Spost",
         "A client sends one POST. Send more requests, and crash a server while it works.";
-    "send", "Send a request", "own-requests=on&load=0&servers=3&speed=25&wire=200&seed=1",
+    "send", "Send a request", "by-hand=on&load=0&servers=3&speed=25&wire=200&seed=1",
         "A balancer stands before three servers, and server 1 is slow. Send a few GETs: which server gets each?";
 }
 

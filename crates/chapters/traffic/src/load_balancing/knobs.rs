@@ -86,7 +86,7 @@ kernel::knobs! {
         minor requests: u32 = 0, Linear(0, 1_000), "Requests";
         /// How requests are spread over time. A burst has ten requests on average.
         minor arrivals: Arrivals = 0, Arrivals::RANGE, "Arrivals";
-    }
+    } and 1 more
 }
 
 /// What is drawn for a request. Its number is the key, so every policy gets the same workload.

@@ -178,7 +178,7 @@ fn of_series(frame: &Frame<'_, LoadBalancing>, numbers: RangeInclusive<u32>) -> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::pressing::{BREAK, pressed};
+    use lab_kit::presses::{BREAK, pressed};
     use lab_kit::testing::entry;
 
     fn sentence(scene: &str, presses: &[&str]) -> String {

@@ -153,7 +153,7 @@ fn of_requests(frame: &Frame<'_, RateLimiter>, press: &Press) -> Outcome {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::pressing::{BREAK, pressed};
+    use lab_kit::presses::{BREAK, pressed};
     use lab_kit::testing::entry;
 
     fn sentence(scene: &str, presses: &[&str]) -> String {

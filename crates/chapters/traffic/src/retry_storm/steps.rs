@@ -137,7 +137,7 @@ fn cause(frame: &Frame<'_, RetryStorm>, round: &Round, counts: Counts) -> String
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::pressing::{BREAK, pressed};
+    use lab_kit::presses::{BREAK, pressed};
     use lab_kit::testing::entry;
 
     fn sentence(scene: &str, presses: &[&str]) -> String {

@@ -151,12 +151,12 @@ pub(crate) fn assert_says<L: lab_kit::Listed>(scene: &str, presses: &[&str], wor
     let entry = lab_kit::testing::entry::<L>();
     let (steps, mut run) = (lab_kit::steps::Steps::of(entry).unwrap(), entry.run(scene).unwrap());
     for press in presses {
-        match *press {
-            "break" => steps.fault_at(entry, run.machine()).unwrap().take(&mut run).unwrap(),
-            "wait" => _ = run.advance(kernel::Time::END, 1_000),
-            action => run.take(kernel::Deed::Say(action.into())).expect(action),
+        if *press == "wait" {
+            run.advance(kernel::Time::END, 1_000);
+            steps.finish(entry, &mut run);
+        } else {
+            lab_kit::presses::press(entry, &mut run, press);
         }
-        steps.finish(entry, &mut run);
     }
     let outcome = (steps.outcome)(run.machine()).unwrap();
     assert!(outcome.is_final && outcome.text.contains(words), "{outcome:?}");

@@ -1,4 +1,4 @@
-//! The three steps of *Play*: order a dish, crash the coordinator, and ask whether an order can be left half done.
+//! The three steps of *Play*: order a dish, crash the coordinator, and ask whether that can block everybody.
 
 use super::TwoPhaseCommit;
 use super::laws::{self, counter};
@@ -11,7 +11,7 @@ use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::list;
 use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
 
-pub(super) const STEPS: Steps = Steps::new(outcome, fault, "half-done");
+pub(super) const STEPS: Steps = Steps::new(outcome, fault, "blocked");
 
 /// The coordinator crashes at the worst moment: when every service has voted yes to a new order.
 fn fault(script: &mut Script) -> Option<String> {

@@ -1,11 +1,11 @@
 //! The sentences after joins and faults.
 
-use crate::by_hand::sentence;
 use crate::coordination::Coordination;
+use lab_kit::presses::sentence;
 
 #[track_caller]
 fn says(knobs: &str, actions: &[&str], words: &str) {
-    let text = sentence::<Coordination>(knobs, actions);
+    let text = sentence::<Coordination>(&["join", knobs].concat(), actions);
     assert!(text.contains(words), "{text}");
 }
 

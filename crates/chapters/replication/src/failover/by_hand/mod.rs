@@ -8,7 +8,7 @@ mod tests;
 use super::log::Write;
 use super::model::{Failover, Role, Server, State};
 use super::words::{Action, Event, Fact};
-use kernel::{Cx, Knob, Model, Range, Span};
+use kernel::{Cx, Knob, Model, Span};
 use lab_kit::steps::Extension;
 
 pub(super) use steps::STEPS;
@@ -22,20 +22,10 @@ const TERMS_MAX: u32 = 4;
 const EVENTS_MAX: u32 = 300;
 
 /// The lab's parameters: those of the model, and the one that chooses this run.
-pub(super) const KNOBS: &[Knob] = &{
-    let by_hand = Knob {
-        key: "by-hand",
-        label: "your own writes",
-        unit: "",
-        help: "Only you write and crash servers, and the logs show your texts.",
-        range: Range::Switch,
-        default: 0,
-        major: false,
-    };
-    let mut all = [by_hand; Failover::KNOBS.len() + 1];
-    all.split_at_mut(Failover::KNOBS.len()).0.copy_from_slice(Failover::KNOBS);
-    all
-};
+pub(super) const KNOBS: &[Knob] = &lab_kit::steps::Second::after::<{ Failover::KNOBS.len() + 1 }>(
+    Failover::KNOBS,
+    "Only you write and crash servers, and the logs show your texts.",
+);
 
 /// The user's writes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -1,22 +1,9 @@
 //! The sentences of the three steps.
 
-use super::STEPS;
 use crate::failover::Failover;
-use kernel::Deed;
-use lab_kit::testing::entry;
 
-/// The sentence after these actions. “break” is the fault.
 fn said(scene: &str, presses: &[&str]) -> String {
-    let entry = entry::<Failover>();
-    let mut run = entry.run(scene).unwrap();
-    for press in presses {
-        match *press {
-            "break" => STEPS.fault_at(entry, run.machine()).unwrap().take(&mut run).unwrap(),
-            action => run.take(Deed::Say(action.into())).unwrap(),
-        }
-        STEPS.finish(entry, &mut run);
-    }
-    (STEPS.outcome)(run.machine()).filter(|it| it.is_final).unwrap().text
+    lab_kit::presses::sentence::<Failover>(scene, presses)
 }
 
 #[test]

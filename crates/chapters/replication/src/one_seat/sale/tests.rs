@@ -1,11 +1,11 @@
 //! The sentences after sales and faults.
 
-use crate::by_hand::sentence;
 use crate::one_seat::OneSeat;
+use lab_kit::presses::sentence;
 
 #[track_caller]
 fn says(knobs: &str, actions: &[&str], words: &str) {
-    let text = sentence::<OneSeat>(knobs, actions);
+    let text = sentence::<OneSeat>(&["buy", knobs].concat(), actions);
     assert!(text.contains(words), "{text}");
 }
 

@@ -1,11 +1,11 @@
 //! The sentences after puts, gets and faults.
 
-use crate::by_hand::sentence;
 use crate::replicated_store::ReplicatedStore;
+use lab_kit::presses::sentence;
 
 #[track_caller]
 fn says(knobs: &str, actions: &[&str], words: &str) {
-    let text = sentence::<ReplicatedStore>(knobs, actions);
+    let text = sentence::<ReplicatedStore>(&["put-get", knobs].concat(), actions);
     assert!(text.contains(words), "{text}");
 }
 
@@ -41,6 +41,11 @@ fn a_full_run_says_so() {
 
 #[test]
 fn the_log_speaks_of_versions_and_not_of_a_cart() {
-    let run = crate::by_hand::played::<ReplicatedStore>("&r=1", &["put 5", "miss 6"]);
+    let run = lab_kit::presses::pressed(
+        lab_kit::testing::entry::<ReplicatedStore>(),
+        "put-get&r=1",
+        &["put 5", "miss 6"],
+    )
+    .0;
     assert!(run.log(100).iter().all(|line| !line.text.contains("CAR")));
 }
