@@ -178,6 +178,13 @@ impl LabPage {
 
     /// Does what a person asks.
     pub(super) fn apply(&mut self, ctx: &Context<Self>, msg: Msg) {
+        let is_request = |action: &str| self.session.as_ref().is_ok_and(|it| it.is_request(action));
+        let msg = match msg {
+            Msg::Act(action) if self.show.tab == Tab::Play && is_request(&action) => {
+                Msg::Use(action)
+            }
+            msg => msg,
+        };
         match msg {
             Msg::Use(_) if self.show.tab == Tab::Play => self.tick(ctx, Step::Use),
             Msg::Break if self.show.tab == Tab::Play => self.tick(ctx, Step::Break),

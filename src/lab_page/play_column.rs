@@ -47,7 +47,7 @@ impl LabPage {
             ]),
         }
         parts.push(folds.into());
-        parts.extend(has_code(lab).then(|| self.foot(ctx).into()));
+        parts.extend((has_code(lab) || Steps::of(&lab).is_some()).then(|| self.foot(ctx).into()));
         if let Some(own) = self.own_side(ctx, session) {
             // The column keeps its place among the parts, and so its state, when the line is left.
             let is_led = self.guide.mode() != Mode::Free;
@@ -122,6 +122,7 @@ impl LabPage {
         let read = tag!(button, class: "place")
             .clicked(ctx.link().callback(|_| PageMsg::ReadCode))
             .text("Read the code");
+        let read = if has_code(ctx.props().lab) { read } else { tag!(span) };
         tag!(div, class: "read-code").child(read).maybe(self.next_lab(ctx))
     }
 

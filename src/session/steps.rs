@@ -4,7 +4,7 @@
 use super::{Autoplay, Msg, Session};
 use crate::ui::words::capital;
 use kernel::{Deed, Machine, Playhead};
-use lab_kit::steps::{Fault, Outcome, Steps};
+use lab_kit::steps::{Fault, Field, Outcome, Steps};
 
 impl Session {
     /// The lab's steps, where only the user causes anything in this run.
@@ -59,6 +59,20 @@ impl Session {
         }
     }
 
+    /// Whether an action from the picture is a request that the first step could send now.
+    pub fn is_request(&self, action: &str) -> bool {
+        let verb = |action: &str| action.split([' ', ':']).next().map(str::to_owned);
+        let is_of_field = |field: &Field| {
+            field
+                .buttons
+                .iter()
+                .any(|it| it.1(field.example).is_ok_and(|it| verb(&it) == verb(action)))
+        };
+        let is_of_button = || self.ordinary_actions().iter().flatten().any(|it| it.text == action);
+        self.entry.waits_for_user(self.present())
+            && self.steps().is_some_and(|it| it.fields.iter().any(is_of_field) || is_of_button())
+    }
+
     /// Does an ordinary action, and shows its outcome.
     pub(super) fn request(&mut self, action: String) {
         self.skip_to_outcome();
@@ -91,7 +105,7 @@ impl Session {
     /// Does what a user asks in a free run. A press keeps the rest of a preset. Other actions and parameters also lead
     /// to an outcome, unless the user is stepping through a request or nothing may move by itself.
     pub fn apply_freely(&mut self, msg: Msg) {
-        let is_stepping = self.autoplay == Autoplay::Never
+        let is_stepping = self.autoplay == Autoplay::Never && !self.is_second_model()
             || !self.is_playing
                 && !self.is_at_rest()
                 && !self.outcome().is_some_and(|it| it.is_final);

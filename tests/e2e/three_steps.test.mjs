@@ -103,6 +103,15 @@ for (const { slug } of OTHERS) {
   });
 }
 
+test("a request from the picture counts as the first step, and has its result at once", async () => {
+  const { page, close } = await newTab(STILL);
+  await openLab(page, site, "tab=play", "one-seat");
+  await page.locator(".stage").getByRole("button", { name: /seat 3\b/i }).first().click();
+  await says(page, "Seat 3 is sold to A");
+  assert.equal(await current(page), "break");
+  await close();
+});
+
 test("a screen reader hears each result once and no clock, and the picture marks the request", async () => {
   const { page, close } = await newTab();
   await openLab(page, site, "tab=play", "two-phase-commit");
