@@ -264,9 +264,11 @@ mod tests {
 
     #[test]
     fn a_false_negative_names_the_removal_that_caused_it() {
-        assert!(
-            after("by-hand&filled=on", &["break"])
-                .ends_with("10 fell to 0 when “ann” was removed.")
-        );
+        let entry = lab_kit::testing::entry::<BloomFilter>();
+        let mut run = entry.run("by-hand&filled=on").unwrap();
+        run.take(kernel::Deed::Say(Action::RemoveSharer.text().into())).unwrap();
+        STEPS.finish(entry, &mut run);
+        let text = outcome(run.machine()).unwrap().text;
+        assert!(text.ends_with("10 fell to 0 when “ann” was removed."), "{text}");
     }
 }
