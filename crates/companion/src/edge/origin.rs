@@ -36,9 +36,6 @@ pub enum Failure {
     /// It could not be reached, and so the request neither.
     #[error("the origin cannot be reached")]
     Unreachable,
-    /// The same, because the TLS handshake failed for this reason.
-    #[error("{0}")]
-    Tls(&'static str),
     /// It closed the connection, or sent something that is not HTTP.
     #[error("the origin closed the connection, or its answer is not valid HTTP")]
     Disconnected,

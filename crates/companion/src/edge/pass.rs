@@ -61,7 +61,7 @@ impl Edge {
                         edge.purge(Purge::Address(&target));
                     }
                 }
-                Err(Failure::Unreachable | Failure::Tls(_) | Failure::Busy) => {}
+                Err(Failure::Unreachable | Failure::Busy) => {}
                 Err(_) => _ = edge.purge(Purge::Address(path.as_str())),
             }
             answer

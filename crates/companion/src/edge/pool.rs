@@ -127,7 +127,7 @@ impl Pool {
     ///
     /// # Errors
     ///
-    /// As [`Origin::ask`]. [`Failure::Unreachable`], [`Failure::Tls`] and [`Failure::Busy`] mean that no origin was changed.
+    /// As [`Origin::ask`]. [`Failure::Unreachable`] and [`Failure::Busy`] mean that no origin was changed.
     pub(super) async fn ask(
         self: &Arc<Self>,
         origin: &Origin,
@@ -139,7 +139,7 @@ impl Pool {
         // A change stays: the frozen origin might wake up and carry it out after a later one.
         let can_move = can_repeat && asked.method.is_safe();
         let (client, mut tries, mut lost) = (client(asked.headers), Tries::default(), None);
-        let (mut failed, mut unreachable) = (Vec::new(), Failure::Unreachable);
+        let mut failed = Vec::new();
         let mut pinned = asked.login.and_then(|login| self.pinned(origin, login));
         while let Some(counted) = pinned.take().or_else(|| self.choose(origin, &client, &tries)) {
             let is_last = tries.may_have_arrived();
@@ -167,10 +167,7 @@ impl Pool {
                     return Ok(response);
                 }
                 Ok(None) => {}
-                Err(failure @ (Failure::Unreachable | Failure::Tls(_))) => {
-                    self.checked(counted.at, Err(failure));
-                    unreachable = failure;
-                }
+                Err(failure @ Failure::Unreachable) => self.checked(counted.at, Err(failure)),
                 Err(failure @ (Failure::Disconnected | Failure::Late)) => {
                     if !tries.lost(counted.at, can_repeat) {
                         return Err(failure);
@@ -183,7 +180,7 @@ impl Pool {
             tries.refused(counted.at);
             failed.push(counted.at);
         }
-        Err(lost.unwrap_or(unreachable))
+        Err(lost.unwrap_or(Failure::Unreachable))
     }
 
     /// Checks the health of all origins, for ever. A silent one does not delay the checks of the others.

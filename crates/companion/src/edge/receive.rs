@@ -167,13 +167,7 @@ impl Edge {
             }
             (Ok(response), _) => return self.receive(flight, response, wanted, asked_ms),
             (
-                Err(
-                    Failure::Unreachable
-                    | Failure::Tls(_)
-                    | Failure::Disconnected
-                    | Failure::Late
-                    | Failure::Busy,
-                ),
+                Err(Failure::Unreachable | Failure::Disconnected | Failure::Late | Failure::Busy),
                 Some(old),
             ) if self.outlives(&old, Fault::Disconnected) => {
                 flight.land(Landed::Stored(old, How::Disconnected));

@@ -28,10 +28,9 @@ impl Edge {
     /// Tells a client that there is nothing to get from the origin.
     pub(super) fn fail(&self, failure: Failure, why: Forwarded) -> Answered {
         let status = match failure {
-            Failure::Unreachable
-            | Failure::Tls(_)
-            | Failure::Disconnected
-            | Failure::NotSwitched(_) => StatusCode::BAD_GATEWAY,
+            Failure::Unreachable | Failure::Disconnected | Failure::NotSwitched(_) => {
+                StatusCode::BAD_GATEWAY
+            }
             Failure::Late => StatusCode::GATEWAY_TIMEOUT,
             Failure::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
             Failure::Malformed => StatusCode::BAD_REQUEST,
@@ -39,7 +38,11 @@ impl Edge {
             Failure::Busy => StatusCode::SERVICE_UNAVAILABLE,
             Failure::Fault(status) => status,
         };
-        self.own(status, format!("{failure}\n"), why)
+        let upstreams = &self.0.origin.upstreams;
+        let refusal = matches!(failure, Failure::Unreachable)
+            .then(|| upstreams.iter().find_map(|upstream| upstream.refusal()))
+            .flatten();
+        self.own(status, refusal.map_or_else(|| failure.to_string(), str::to_owned) + "\n", why)
     }
 
     fn own(&self, status: StatusCode, text: String, why: Forwarded) -> Answered {

@@ -57,6 +57,7 @@ pub struct Upstream {
     /// The same for the relay.
     sockets: Mutex<Vec<(Socket, Instant)>>,
     sweeper: Once,
+    refusal: Mutex<Option<&'static str>>,
 }
 
 /// A request's place at an origin, and its connection. Both are free again when this is dropped.
@@ -111,6 +112,7 @@ impl Upstream {
             idle: Mutex::default(),
             sockets: Mutex::default(),
             sweeper: Once::new(),
+            refusal: Mutex::default(),
         };
         addresses.iter().map(one).map(Arc::new).collect()
     }
@@ -217,10 +219,21 @@ impl Upstream {
             let uri: Uri = self.address.to_string().parse()?;
             timeout(self.wait, self.connector.clone().oneshot(uri)).await?
         };
-        connected.await.map_err(|error: BoxError| {
+        let result: Result<Stream, BoxError> = connected.await;
+        let refusal = result.as_ref().err().and_then(|error| tls::refusal(&**error));
+        let former = std::mem::replace(&mut *lock(&self.refusal), refusal);
+        if let Some(why) = refusal.filter(|_| refusal != former) {
+            tracing::warn!(origin = %self.address, "{why}");
+        }
+        result.map_err(|error| {
             tracing::debug!(%error, origin = %self.address, "the origin cannot be reached");
-            tls::refusal(&*error).map_or(Failure::Unreachable, Failure::Tls)
+            Failure::Unreachable
         })
+    }
+
+    /// Why the latest connection failed, if it was the TLS handshake.
+    pub(super) fn refusal(&self) -> Option<&'static str> {
+        *lock(&self.refusal)
     }
 
     /// The connection of a login, once its last exchange is complete.
