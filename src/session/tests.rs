@@ -397,6 +397,7 @@ fn a_press_during_an_order_comes_after_that_order() {
 fn breaking_a_used_up_shop_begins_again_and_leaves_a_ghost() {
     let mut session = by_hand("two-phase-commit", || 0.0);
     session.apply(Msg::Use("order ramen".into()));
+    session.apply(Msg::Use("order tacos".into()));
     session.apply(Msg::Break);
     assert_eq!(session.run().ghosts().len(), 1);
     assert!(session.run().log(1_000).iter().any(|line| line.text.contains("crash")));
