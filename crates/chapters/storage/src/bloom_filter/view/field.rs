@@ -44,22 +44,28 @@ pub struct Stage {
     /// While the field has the focus, the picture stays with its name.
     has_focus: bool,
     /// The picture also follows the fields of the first step.
-    _listeners: [EventListener; 2],
+    listeners: Option<[EventListener; 2]>,
 }
 
 impl Component for Stage {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(ctx: &Context<Self>) -> Stage {
+    fn create(_: &Context<Self>) -> Stage {
+        Stage { text: String::new(), has_focus: false, listeners: None }
+    }
+
+    /// A static page is drawn without a document, so the listeners come only here.
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let listen = |kind, msg: fn(String) -> Msg| {
             let link = ctx.link().clone();
             EventListener::new(&gloo::utils::document(), kind, move |event| {
                 step_text(event).into_iter().for_each(|text| link.send_message(msg(text)));
             })
         };
-        let _listeners = [listen("input", Msg::Typed), listen("focusout", |_| Msg::Focus(false))];
-        Stage { text: String::new(), has_focus: false, _listeners }
+        self.listeners.get_or_insert_with(|| {
+            [listen("input", Msg::Typed), listen("focusout", |_| Msg::Focus(false))]
+        });
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
