@@ -4,6 +4,7 @@ use super::{Search, exceptions, play, unexcused};
 use kernel::{Kind, LawInfo, Verdict};
 use lab_kit::Entry;
 use lab_kit::check::Trial;
+use lab_kit::steps::Second;
 
 tests! {
     each_lab: every_law_is_broken_by_some_setting_and_every_situation_is_seen;
@@ -26,14 +27,14 @@ fn every_law_is_broken_by_some_setting_and_every_situation_is_seen(
 fn without_evidence(entry: &'static Entry) -> Vec<LawInfo> {
     let laws = entry.run(entry.presets[0].key).unwrap().laws();
     let mut open: Vec<_> = (0..laws.len()).filter(|law| !has_trial(entry, &laws[*law])).collect();
-    for preset in entry.presets {
+    for preset in Second::other_presets(entry) {
         if !open.is_empty() {
             let verdicts = play(entry, preset).verdicts();
             open.retain(|law| !matches!(verdicts[*law], Verdict::Broken(_) | Verdict::Seen(_)));
         }
     }
     // A lab without a small system has presets that are far too large for a search.
-    for preset in entry.presets.iter().filter(|_| entry.small.is_some()) {
+    for preset in Second::other_presets(entry).filter(|_| entry.small.is_some()) {
         if !open.is_empty() {
             let mut search = Search::of_preset(entry, preset, STATES);
             search.order.go_on = true;
