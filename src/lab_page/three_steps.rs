@@ -101,7 +101,11 @@ impl LabPage {
             let question = steps.question_in(&lab).map(|nth| lab.questions.check[nth].text);
             (question, button.clicked(ctx.link().callback(|_| PageMsg::Prove)))
         };
-        let prove = prove.text("Check every execution");
+        let other = steps.checked_in.and_then(|(slug, _)| lab_list::listed(slug));
+        let prove = prove.text(match other {
+            Some(other) => ["Check it in “", other.card.title, "”"].concat(),
+            None => "Check every execution".to_owned(),
+        });
         let has_sentence = session.is_by_hand() && self.guide.mode() == Mode::Free;
         [
             self.step(Step::Use, "Use it")

@@ -18,7 +18,7 @@ test("the picture follows a typed name, and the link keeps its sign-up", async (
   await field.pressSequentially("Zoe");
   await shows("zoe is free, for sure");
   await field.fill("mia");
-  await shows("False positive: mia is free");
+  await shows("False positive: mia only seems taken");
   assert.equal(link(page).get("cues"), null);
   assert.deepEqual(await violations(page, ".stage"), []);
 

@@ -104,7 +104,7 @@ fn answered(asked: &Asked, shown: &[Layout]) -> Outcome {
     if let Some(wrong) = stores.find(|it| asked.grade(*it) == Grade::Wrong) {
         let reply = asked.reply(wrong);
         let cause = match reply.plan {
-            Plan::Only(_) | Plan::Through(_) => "its index is stale",
+            Plan::Only(_) | Plan::Through(_) => "a write has skipped its index",
             _ => "its read skips some orders",
         };
         let given = Some(words::answer(topic, &reply.answer)).filter(|it| *it != truth);
@@ -155,7 +155,7 @@ mod tests {
         assert_eq!(
             after(&["order:315", "break"]),
             "Order 513 is from customer 3, who has 6 orders. \
-             But the SQL store answers 5 orders: its index is stale."
+             But the SQL store answers 5 orders: a write has skipped its index."
         );
     }
 }

@@ -34,7 +34,8 @@ fn fault(script: &mut Script) -> Option<String> {
         .map_or(EXAMPLE, |it| if it.1 < PRICE_MAX { it.1 + 1 } else { it.1 - 1 });
     let read = Action::Read { key: TEA }.text();
     // Only a miss fetches.
-    if frame.model.cache(frame.state, TEA).peek(TEA.0, frame.now).is_some() {
+    let is_cached = frame.model.cache(frame.state, TEA).peek(TEA.0, frame.now).is_some();
+    if is_cached {
         script.act(&Action::Evict.text())?;
     }
     script.act(&read)?;
@@ -45,7 +46,8 @@ fn fault(script: &mut Script) -> Option<String> {
     if stale(&script.frame()?, TEA).is_some() {
         script.act(&read)?;
     }
-    Some("Let a write overtake a read".to_owned())
+    let start = if is_cached { "Evict tea, then let" } else { "Let" };
+    Some(format!("{start} a write overtake a read"))
 }
 
 /// The version that the cache serves, where the database has a newer one.

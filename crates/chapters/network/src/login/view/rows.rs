@@ -251,7 +251,7 @@ impl Reader<'_> {
             }
             _ if !self.lab.state => (Wait, vec![words("no state is checked", Wait)]),
             _ if browser == Mallory && self.lab.has_pkce() => {
-                (Soft, vec![words("for her login, Photos keeps", Ink), VERIFIER.of(Some(Mallory))])
+                (Soft, vec![words("for this login, Photos keeps", Ink), VERIFIER.of(Some(Mallory))])
             }
             _ => return,
         };

@@ -158,6 +158,7 @@ fn role(frame: &Frame<'_, Failover>, at: u8, names: Names<'_>) -> Option<Note> {
                     (text + ": waits for a reply", Colour::Soft)
                 }
                 Fate::Open => (text, Colour::Soft),
+                _ if count > needed => (format!("{text}: acked at {needed}"), Colour::Ok),
                 _ => (text + ": acked", Colour::Ok),
             }
         }

@@ -245,7 +245,7 @@ fn growth(frame: &Frame<'_>, nth: usize) -> Option<String> {
         _ => None,
     });
     let [c, b, a] = counts.collect::<Vec<_>>()[..] else { return None };
-    (a < b && b < c).then(|| format!("by round: {a} → {b} → {c}"))
+    (a < b && b < c).then(|| format!("last rounds: {a} → {b} → {c}"))
 }
 
 /// The time-out that is nearest to its end.

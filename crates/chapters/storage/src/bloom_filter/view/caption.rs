@@ -77,7 +77,7 @@ pub fn of(subject: &Subject<'_>) -> Caption {
                 .leftover()
                 .map(|it| format!("{all}. Bit {} stayed when {} left.", count(it.slot), it.name));
             (
-                format!("False positive: {name} is free"),
+                format!("False positive: {name} only seems taken"),
                 left.unwrap_or(format!("{all}, though it is not taken.")),
             )
         }

@@ -57,7 +57,9 @@ fn fault(script: &mut Script) -> Option<String> {
     };
     script.act(&Action::Ask(request).text())?;
     Some(match shrinks {
-        true => format!("Shrink the memory to {room} pages"),
+        true => {
+            format!("Shrink the memory to {room} pages, then {}", request.words().to_lowercase())
+        }
         false => request.words() + ", whose leaf is on disk",
     })
 }

@@ -64,7 +64,10 @@ fn header(lab: &Merkle, state: &State, has_flip: bool, canvas: Canvas) -> Tag {
     // A large tree on a laptop has these numbers beside it.
     let is_alone = lab.knobs.keys <= WHOLE_MAX || !canvas.is_wide;
     let hashes = things(state.descent.compared, "hash", "hashes");
-    let cost = format!("{hashes} compared, {} sent", things(state.sent, "key", "keys"));
+    let cost = match state.sent {
+        0 => hashes + " compared, no key sent",
+        _ => hashes + " compared, shown as before the repair",
+    };
     let cost = label(Place::new(middle, canvas.pick(44.0, 32.0)), cost).colour(Colour::Soft);
     tag!(g)
         .child(words.size(canvas.pick(Size::Large, Size::Normal)).within(canvas.width - 12.0, 1))

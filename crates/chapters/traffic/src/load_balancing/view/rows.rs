@@ -303,7 +303,7 @@ fn share_bar(frame: &Frame<'_>, own: u8, share: f64, colour: Colour) -> (f64, St
     let all: u32 = state.servers.iter().map(|on| on.chosen.0).sum();
     match all {
         _ if state.balancer.is_out(at(own)) => (0.0, "gets no more".to_owned(), Colour::Lost),
-        ..10 => (share, format!("picked: {} of {all}", state.servers[at(own)].chosen.0), colour),
+        ..10 => (share, format!("first try: {} of {all}", state.servers[at(own)].chosen.0), colour),
         _ => (share, fixed(share, 0) + " % of requests", colour),
     }
 }
