@@ -142,10 +142,12 @@ async function breakOnPhone(page) {
     const { x, y, width, height } = await boxOf(part);
     assert.ok(x + width <= 390 && y + height <= 844, `${part}`);
   }
-  const before = await places(page);
+  // What stands below the caption moves when that grows.
+  const steady = () => (hasSteps ? boxOf(page.locator(".stage .fit")) : places(page));
+  const before = await steady();
   await fault.click();
   await page.locator(".run-caption", { hasText: /Step \d+: \S/ }).waitFor();
-  assert.deepEqual(await places(page), before);
+  assert.deepEqual(await steady(), before);
 }
 
 // A picture has the `canvas`, and at least a `share` of the window and a size of `label`.

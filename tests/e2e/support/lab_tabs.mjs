@@ -37,8 +37,8 @@ async function answerTo(page, [first, ...others], side) {
 
 const CHECKS = {
   async Play(page) {
-    await page.locator(".side .laws").first().waitFor();
-    assert.doesNotMatch(await page.locator(".run-caption").innerText(), /Your own run/);
+    await page.locator(".side [data-fold=log]").waitFor();
+    assert.doesNotMatch(await page.locator(".run-caption, .play-outcome").innerText(), /Your own run/);
     await assertInSight(page, ".stage .fit");
   },
 
