@@ -15,7 +15,7 @@ test("Space plays and pauses wherever the focus is, except in a field", async ()
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   await page.locator(".run-caption", { hasText: "Your own run" }).waitFor();
   const caption = await page.locator(".run-caption").innerText();
-  for (const place of [".transport .go", ".actions button", ".scrub", "#tab-play", ".brand", ".transport .play"]) {
+  for (const place of ["[data-step=break] button", ".actions button", ".scrub", "#tab-play", ".brand", ".transport .play"]) {
     await page.locator(place).first().focus();
     for (const then of ["Pause", "Play"]) {
       await page.keyboard.press("Space");
@@ -28,16 +28,17 @@ test("Space plays and pauses wherever the focus is, except in a field", async ()
   await close();
 });
 
-test("at 200 % zoom the picture and its player fit the window, and nothing covers the picture", async () => {
+// The picture keeps the size of its labels there, so it may be higher than the window.
+test("at 200 % zoom nothing covers the picture, and its player comes before the folds", async () => {
   const { page, close } = await newTab({ viewport: { width: 640, height: 400 } });
   await openLab(page, site, "", "two-phase-commit");
   await preset(page, "Two-phase commit");
-  await page.locator(".transport").evaluate((player) => player.scrollIntoView({ block: "end" }));
-  const [head, picture, player] = await Promise.all(
-    [".masthead", ".stage .fit", ".transport"].map((part) => boxOf(page.locator(part))),
+  await page.locator(".stage .fit").evaluate((picture) => picture.scrollIntoView({ block: "start" }));
+  const [head, picture, player, folds] = await Promise.all(
+    [".masthead", ".stage .fit", ".transport", ".side .folds"].map((part) => boxOf(page.locator(part))),
   );
-  assert.ok(picture.y >= Math.max(0, head.y + head.height), `the picture begins at ${picture.y}`);
-  assert.ok(picture.y + picture.height <= player.y + 1 && player.y + player.height <= 401, `${player.y}`);
+  assert.ok(picture.y + 1 >= head.y + head.height, `the picture begins at ${picture.y}`);
+  assert.ok(picture.y + picture.height <= player.y + 1 && player.y + player.height <= folds.y + 1, `${player.y}`);
   await close();
 });
 
