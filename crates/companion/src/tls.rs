@@ -23,7 +23,7 @@ pub fn client_config() -> ClientConfig {
 }
 
 /// Why the handshake with an origin failed, if that is the cause of an error.
-pub fn refusal(error: &(dyn Error + 'static)) -> Option<&'static str> {
+pub(crate) fn refusal(error: &(dyn Error + 'static)) -> Option<&'static str> {
     use CertificateError::{
         Expired, ExpiredContext, NotValidForName, NotValidForNameContext, NotValidYet,
         NotValidYetContext,
