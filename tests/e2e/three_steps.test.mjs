@@ -56,7 +56,10 @@ for (const [viewport, colorScheme] of [[STILL.viewport, "light"], [{ width: 390,
       await button(page, "prove").click();
       await page.locator(".check-panel", { hasText: question }).waitFor();
       await page.waitForURL(/question=/);
-      await assertOnFirstScreen(page.locator(".check-panel a.is-next"));
+      await page.locator(".answer[data-done]").waitFor();
+      const onward = page.locator(".check-panel a.is-next");
+      await assertOnFirstScreen(onward);
+      await onward.click({ trial: true });
       await page.goBack();
       await says(page, broken);
       const progress = await page.evaluate((slug) => localStorage.getItem(`faultline.progress.${slug}`), slug);
