@@ -112,7 +112,8 @@ async fn the_gallery_leads_to_every_lab() {
     go("#/").await;
     until("the gallery", || find(".gallery h1").is_some()).await;
     for entry in lab_list::entries() {
-        assert!(find(&format!("a.card[href='#/lab/{}']", entry.card.slug)).is_some());
+        let card = |query| find(&format!("a.card[href='#/lab/{}{query}']", entry.card.slug));
+        assert!(card("").or_else(|| card("?tab=play")).is_some());
     }
     // A stage below the fold is not played.
     find(".start .thumb").expect("a small stage").scroll_into_view();

@@ -73,7 +73,7 @@ test("the program and its site have every lab of the sources", async (t) => {
   await page.goto(url);
   await started(page);
   const links = await page.locator(".gallery a.card").evaluateAll((all) => all.map((card) => card.hash));
-  assert.deepEqual(links.map((link) => link.replace("#/lab/", "")).sort(), slugs);
+  assert.deepEqual(links.map((link) => link.split(/[/?]/)[2]).sort(), slugs);
 });
 
 test("a property is checked, and a link is replayed", async () => {
