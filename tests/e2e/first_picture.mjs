@@ -65,19 +65,21 @@ async function onSlowLine() {
   return tab;
 }
 
-// Runs in the page, and presses the first button of Play in the frame after it appears.
+// Runs in the page, and presses the first button of Play in each frame, until that has taken effect.
+// An editor has no steps, and counts once its player is there.
 function pressFirstButton() {
   globalThis.pressed = new Promise((resolve) => {
-    new MutationObserver((_, observer) => {
-      const button = document.querySelector("#app :is([data-step=use], .transport) button:not(.switch *)");
-      if (button) {
-        observer.disconnect();
-        requestAnimationFrame(() => {
-          button.click();
-          resolve(performance.now());
-        });
+    const press = () => {
+      const step = document.querySelector("#app [data-step=use]");
+      const isEditor = !step && document.querySelector("#app .lab[data-tab=play] .transport");
+      if (isEditor || step?.hasAttribute("data-done")) {
+        resolve(performance.now());
+      } else {
+        step?.querySelector("button:not(.switch *)")?.click();
+        requestAnimationFrame(press);
       }
-    }).observe(document, { childList: true, subtree: true });
+    };
+    requestAnimationFrame(press);
   });
 }
 
@@ -87,9 +89,6 @@ async function visitPlay(slug) {
   await page.goto(`${site}lab/${slug}/#/lab/${slug}?tab=play`);
   await started(page);
   const ms = await page.evaluate(() => globalThis.pressed);
-  if ((await page.locator("[data-step=use]").count()) > 0) {
-    await page.locator("[data-step=use][data-done=true]").waitFor();
-  }
   await close();
   return ms;
 }
