@@ -179,6 +179,7 @@ async fn search(check: Check<'_>, budget: Option<u32>) -> Option<(Design, Vec<Ch
         baseline,
         symptom,
         known: &[],
+        settled: &[],
     };
     let test: &repair::Test<'_, Chain> = &|mut chain| {
         Box::pin(async move {

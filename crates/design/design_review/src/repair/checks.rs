@@ -81,6 +81,27 @@ enum Breadth<'a> {
     All(&'a [String]),
 }
 
+/// All experiments cost as much as the review of a design. So only the smallest chain that passes the likely ones
+/// gets them all.
+#[derive(Clone, Copy)]
+enum Depth<'a> {
+    /// The experiments that reject most chains, and those behind these rejections by the whole test.
+    Likely(&'a [Rejection]),
+    Whole,
+}
+
+impl Depth<'_> {
+    /// Whether it has a check that only such a rejection makes likely.
+    fn has(self, is_such: &dyn Fn(&Rejection) -> bool) -> bool {
+        let Depth::Likely(rejections) = self else { return true };
+        rejections.iter().any(is_such)
+    }
+
+    fn has_experiment(self, is_such: &dyn Fn(&Experiment) -> bool) -> bool {
+        self.has(&|rejection| rejection.symptom.iter().any(|it| is_such(&it.experiment)))
+    }
+}
+
 impl Problem<'_> {
     /// The smallest fix found.
     pub async fn solve(self) -> Result<Repair, Failure> {
@@ -103,20 +124,35 @@ impl Problem<'_> {
         chains: usize,
         breadth: Breadth<'_>,
     ) -> Result<Repair, Failure> {
-        let (start, first) = (Chain::union(self.design, given, self.baseline), &RefCell::new(None));
-        let test = |chain: Chain| -> Task<'_, _> {
+        let start = Chain::union(self.design, given, self.baseline);
+        let (first_harm, refuted) = (&RefCell::new(None), &RefCell::new(Vec::new()));
+        let test = |chain: Chain, is_whole: bool| -> Task<'_, Result<Repair, Rejection>> {
             Box::pin(async move {
+                let refuted: Vec<(Design, Rejection)> = refuted.borrow().clone();
+                if let Some((_, rejection)) = refuted.iter().find(|it| it.0 == chain.design) {
+                    return Err(rejection.clone());
+                }
+                let earlier = Vec::from_iter(refuted.into_iter().map(|(_, rejection)| rejection));
+                let depth = if is_whole { Depth::Whole } else { Depth::Likely(&earlier) };
                 let changes = chain.summary(self.design);
-                self.check(chain, breadth).await.inspect_err(|rejection| {
+                self.check(chain, breadth, depth).await.inspect_err(|rejection| {
                     if let Some(harm) = &rejection.harm {
-                        first.borrow_mut().get_or_insert((changes, AddedHarm::clone(harm)));
+                        first_harm.borrow_mut().get_or_insert((changes, AddedHarm::clone(harm)));
                     }
                 })
             })
         };
-        match self.search_from(start, chains, &test).await {
-            Ok(repair) => Ok(Repair { withheld: first.take(), ..repair }),
-            Err(failure) => Err(Failure { withheld: first.take(), ..failure }),
+        // The search begins again after a chain has failed the whole test. It then knows the trials of its first steps.
+        loop {
+            let found = self.search_from(start.clone(), chains, &|chain| test(chain, false)).await;
+            let chain = match found {
+                Ok(repair) => repair.chain,
+                Err(failure) => return Err(Failure { withheld: first_harm.take(), ..failure }),
+            };
+            match test(chain.clone(), true).await {
+                Ok(repair) => return Ok(Repair { withheld: first_harm.take(), ..repair }),
+                Err(rejection) => refuted.borrow_mut().push((chain.design, rejection)),
+            }
         }
     }
 
@@ -173,6 +209,7 @@ impl Problem<'_> {
         &'a self,
         chain: Chain,
         breadth: Breadth<'a>,
+        depth: Depth<'a>,
     ) -> Task<'a, Result<Repair, Rejection>> {
         Box::pin(async move {
             let baseline = Baseline::for_review(self.trials, &chain.design).await;
@@ -210,7 +247,7 @@ impl Problem<'_> {
                     forbidden(&own_load).map(|nth| &own_load.symptoms[nth]),
                 ));
             }
-            let run = self.check_finding(&chain, &baseline).await?;
+            let run = self.check_finding(&chain, &baseline, depth).await?;
             let designs = Designs {
                 trials: self.trials,
                 before: self.baseline,
@@ -236,16 +273,16 @@ impl Problem<'_> {
                 }
                 Breadth::All(_) => experiment.demand != Demand::Figure,
             });
+            all.retain(|experiment| has_shown_it(experiment) || depth.has_experiment(&|it| it.is_like(experiment)));
             let search = survey::model_checking(self.trials, &baseline)
-                .filter(|_| matches!(breadth, Breadth::All(_)) || !keeps_steps);
+                .filter(|_| matches!(breadth, Breadth::All(_)) || !keeps_steps)
+                .filter(|_| self.symptom.experiment.lasts == 0 || depth.has_experiment(&|it| it.lasts == 0));
             let runs = all.into_iter().map(|experiment| {
-                let is_too_short = experiment.is_stall()
-                    && experiment.lasts < SETTLED
-                    && experiment.ends_before_timeouts(&baseline.design)
-                    && !experiment.settles_slowly(&baseline.design);
-                let experiment =
-                    if is_too_short { experiment.lasting(SETTLED) } else { experiment };
-                Box::pin(survey::run_beside(self.trials, &baseline, experiment, &others))
+                let experiment = self.at_length(experiment, &baseline.design);
+                // No cause would make an outage in a long surge the finding, or as harmful.
+                let needs_cause = !experiment.is_long_surge()
+                    || !self.symptom.kind.harms_data() && self.symptom.kind != Weakness::SinglePoint;
+                Box::pin(survey::run_beside(self.trials, &baseline, experiment, &others, needs_cause))
                     as Task<'_, _>
             });
             let outcomes = join_until(search.into_iter().chain(runs).collect(), &|outcome| {
@@ -264,9 +301,24 @@ impl Problem<'_> {
                 return Err(Rejection { harm: Some(Box::new(harm)), ..rejection });
             }
             let meets_slos =
-                matches!(breadth, Breadth::All(_)) && self.check_goals(&chain, &baseline).await?;
+                matches!(breadth, Breadth::All(_)) && depth.has(&|it| it.check == Check::Goals) && self.check_goals(&chain, &baseline).await?;
             Ok(Repair { chain, baseline, run, outcomes, meets_slos, withheld: None })
         })
+    }
+
+    /// An experiment on a changed design, without the short forms that would only leave its question open.
+    fn at_length(self, experiment: Experiment, changed: &Design) -> Experiment {
+        let is_too_short = experiment.is_stall()
+            && experiment.ends_before_timeouts(changed)
+            && !experiment.settles_slowly(changed);
+        let earlier = self.settled.iter().find(|earlier| earlier.words == experiment.words).filter(
+            |_| !price::changes_patience(&self.baseline.design, changed, &experiment),
+        );
+        let lasts = [is_too_short.then_some(SETTLED), earlier.map(|earlier| earlier.lasts)];
+        match lasts.into_iter().flatten().max().filter(|lasts| *lasts > experiment.lasts) {
+            Some(lasts) => experiment.lasting(lasts),
+            None => experiment,
+        }
     }
 
     /// The harm to data that a chain adds to a kind that the design has already.
@@ -309,6 +361,7 @@ impl Problem<'_> {
         self,
         chain: &Chain,
         baseline: &Baseline,
+        depth: Depth<'_>,
     ) -> Result<Rc<Observation>, Rejection> {
         let (file, experiment) = (self.symptom.file(&baseline.design), &self.symptom.experiment);
         let others = Vec::from_iter(
@@ -325,6 +378,7 @@ impl Problem<'_> {
         let run =
             match !is_better || collapses || is_missed(&first) || self.is_still_starved(&first) {
                 true => first.clone(),
+                false if !depth.has(&|it| it.check == Check::Finding) => return Ok(first),
                 false => match join_until(verdict(self.trials, &file), &is_missed)
                     .await
                     .pop()

@@ -7,7 +7,7 @@ use crate::schedule::{Task, Trials, join, join_until};
 use crate::symptom::{self, Symptom};
 use crate::trial::{Method, Observation};
 use crate::{survey, wiring};
-use design::{Design, Reach, Victim};
+use design::{Reach, Victim};
 use design_sim::verdict::SEEDS;
 use number_words::count;
 use std::rc::Rc;
@@ -63,11 +63,11 @@ impl Designs<'_> {
         all
     }
 
-    /// The earlier design under a fault. Where it had a failover, a fix only corrects the time of that.
-    fn earlier(&self, experiment: &Experiment) -> Design {
-        let mut design = experiment.on(&self.before.design);
+    /// The run of the earlier design under a fault. Where it had a failover, a fix only corrects the time of that.
+    fn earlier(&self, experiment: &Experiment, seed: u64) -> Task<'_, Rc<Observation>> {
+        let mut design = experiment.on(&self.before.with_slos());
         wiring::correct_failovers(&mut design, &self.after.design);
-        design
+        self.trials.run(&design, seed, experiment.early_stop(self.before))
     }
 
     /// The cases of a kind in the earlier design, and the run of the later one, under the same fault and seed.
@@ -77,9 +77,9 @@ impl Designs<'_> {
         kind: Weakness,
         seed: u64,
     ) -> Option<(u32, Rc<Observation>)> {
-        let earlier = self.counterparts(experiment).into_iter().map(|it| self.earlier(&it));
-        let designs = earlier.chain([experiment.on(&self.after.design)]);
-        let mut runs = join(designs.map(|it| self.trials.run(&it, seed, None)).collect()).await;
+        let earlier = self.counterparts(experiment).into_iter().map(|it| self.earlier(&it, seed));
+        let (later, stop) = (experiment.on(&self.after.with_slos()), experiment.early_stop(self.after));
+        let mut runs = join(earlier.chain([self.trials.run(&later, seed, stop)]).collect()).await;
         runs.iter().all(|run| !run.is_past_limits).then_some(())?;
         let later = runs.pop()?;
         Some((runs.iter().map(|run| cases(run, kind)).max()?, later))

@@ -5,6 +5,7 @@
 
 use super::harm::AddedHarm;
 use crate::baseline::Baseline;
+use crate::experiments::Experiment;
 use crate::fixes::{Remedy, TABLE};
 use crate::report::Change;
 use crate::schedule::{Task, Trials};
@@ -26,6 +27,8 @@ pub struct Problem<'a> {
     pub symptom: &'a Symptom,
     /// All symptoms of the design.
     pub known: &'a [Symptom],
+    /// Its experiments, each with the length that has settled it.
+    pub settled: &'a [Experiment],
 }
 
 /// The checks of a chain, the cheapest first.
@@ -39,6 +42,7 @@ pub enum Check {
 }
 
 /// The reason why a chain is no fix.
+#[derive(Clone)]
 pub struct Rejection {
     pub check: Check,
     /// What a further edit may end.

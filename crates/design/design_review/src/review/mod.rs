@@ -287,25 +287,26 @@ impl Shared {
         }
     }
 
-    fn known(&self) -> Vec<Symptom> {
-        self.progress
-            .borrow()
-            .outcomes
-            .iter()
-            .flatten()
-            .flat_map(|outcome| outcome.symptoms.clone())
-            .collect()
+    /// All symptoms and experiments so far.
+    fn known(&self) -> (Vec<Symptom>, Vec<Experiment>) {
+        let progress = self.progress.borrow();
+        let outcomes = || progress.outcomes.iter().flatten();
+        (
+            outcomes().flat_map(|outcome| outcome.symptoms.clone()).collect(),
+            outcomes().flat_map(|outcome| outcome.experiment.clone()).collect(),
+        )
     }
 
     /// Looks for a fix, and notes the result. Returns the design with the fix.
     async fn repair(&self, subject: &Subject, symptom: &Symptom) -> Option<Subject> {
-        let (trials, known) = (&self.trials.for_finding(&symptom.id()), &self.known());
+        let (trials, (known, settled)) = (&self.trials.for_finding(&symptom.id()), &self.known());
         let problem = Problem {
             trials,
             design: &subject.design,
             baseline: &subject.baseline,
             symptom,
             known,
+            settled,
         };
         let repair = problem
             .solve()
@@ -319,13 +320,14 @@ impl Shared {
     /// Looks for a fix of each member, and runs all experiments once, with all of these fixes. If they do not work
     /// together, the group gets the fix of its worst member.
     async fn repair_group(&self, subject: &Subject, group: &Group, symptoms: &[Symptom]) {
-        let (trials, known) = (&self.trials.for_finding(&group.id()), &self.known());
+        let (trials, (known, settled)) = (&self.trials.for_finding(&group.id()), &self.known());
         let problem = |symptom| Problem {
             trials,
             design: &subject.design,
             baseline: &subject.baseline,
             symptom,
             known,
+            settled,
         };
         let searches =
             symptoms.iter().map(|symptom| Box::pin(problem(symptom).solve_alone()) as Task<'_, _>);

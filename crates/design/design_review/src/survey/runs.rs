@@ -236,7 +236,7 @@ pub async fn explain(
 }
 
 pub async fn run(trials: &Trials, baseline: &Baseline, experiment: Experiment) -> Outcome {
-    run_beside(trials, baseline, experiment, &[]).await
+    run_beside(trials, baseline, experiment, &[], true).await
 }
 
 /// An experiment on an edited design, which still has the `known` symptoms of other findings.
@@ -245,6 +245,7 @@ pub async fn run_beside(
     baseline: &Baseline,
     mut experiment: Experiment,
     known: &[Symptom],
+    needs_cause: bool,
 ) -> Outcome {
     let mut outcome = probe(trials, baseline, experiment.clone(), SEED).await;
     let design = &baseline.design;
@@ -262,6 +263,18 @@ pub async fn run_beside(
         }
         experiment = longer;
         outcome = probe(trials, baseline, experiment.clone(), SEED).await;
+    }
+    let is_known = |symptom: &Symptom| {
+        known.iter().any(|other| {
+            (&other.experiment.words, other.kind) == (&experiment.words, symptom.kind)
+                && other.harm().0 >= symptom.harm().0
+                && (symptom.violation().is_none() || other.id() == symptom.id())
+        })
+    };
+    // Further runs would only confirm and measure what another finding reports.
+    if outcome.symptoms.iter().all(is_known) {
+        explain(trials, baseline, &mut outcome.symptoms, known).await;
+        return outcome;
     }
     if !outcome.symptoms.iter().all(is_certain) {
         let alike = |others: &[Outcome], symptom: &Symptom| {
@@ -313,7 +326,9 @@ pub async fn run_beside(
             }
         }
     }
-    explain(trials, baseline, &mut outcome.symptoms, known).await;
+    if needs_cause {
+        explain(trials, baseline, &mut outcome.symptoms, known).await;
+    }
     outcome
 }
 
