@@ -29,7 +29,7 @@ impl Thresholds {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Health {
     is_out: bool,
-    /// Results in a row that contradict it.
+    /// The number of consecutive results that contradict the current state.
     streak: u8,
 }
 

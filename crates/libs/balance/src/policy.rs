@@ -42,7 +42,7 @@ impl Policy {
     }
 }
 
-/// Servers, numbered from 0, and what is known of them.
+/// A load balancer: its policy and the state of its servers, which are numbered from 0.
 ///
 /// ```
 /// use balance::{Balancer, Policy, Tries};
@@ -55,16 +55,16 @@ impl Policy {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Balancer {
     policy: Policy,
-    servers: Vec<Known>,
+    servers: Vec<Server>,
     /// Kept as a list, so that a random choice does not look at every server.
     pool: Vec<u32>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct Known {
+struct Server {
     weight: i64,
     open: i64,
-    /// How far it is behind with its turns.
+    /// Its current weight in smooth weighted round robin: how far it is behind with its turns.
     credit: i64,
     health: Health,
 }
@@ -72,11 +72,11 @@ struct Known {
 impl Balancer {
     /// A healthy, idle server for each weight. A weight counts as 1 if it is 0, or if the policy reads none.
     pub fn new(policy: Policy, weights: impl IntoIterator<Item = u16>) -> Balancer {
-        let known = |weight: u16| Known {
+        let server = |weight: u16| Server {
             weight: if policy.has_weights() { weight.max(1).into() } else { 1 },
-            ..Known::default()
+            ..Server::default()
         };
-        let servers: Vec<Known> = weights.into_iter().map(known).collect();
+        let servers: Vec<Server> = weights.into_iter().map(server).collect();
         Balancer { policy, pool: (0..servers.len() as u32).collect(), servers }
     }
 
@@ -95,7 +95,7 @@ impl Balancer {
         self.servers[server].open as u32
     }
 
-    /// Sets them. The caller counts, because only the caller sees a connection end.
+    /// Sets a server's open connections. The caller counts them, because only the caller sees a connection end.
     pub fn set_open(&mut self, server: usize, open: u32) {
         self.servers[server].open = open.into();
     }
@@ -121,32 +121,35 @@ impl Balancer {
         draw: &mut dyn FnMut(u32) -> u32,
     ) -> Option<usize> {
         let is_usual = tries.is_first() && !self.pool.is_empty();
-        let rest = if is_usual { None } else { Some(self.rest(tries)?) };
-        let (among, servers) = (rest.as_ref().unwrap_or(&self.pool), &mut self.servers);
-        let all = among.iter().map(|at| *at as usize);
+        let fallback = if is_usual { None } else { Some(self.fallback(tries)?) };
+        let (candidates, servers) = (fallback.as_ref().unwrap_or(&self.pool), &mut self.servers);
+        let all = candidates.iter().map(|at| *at as usize);
         if let Some(count) = self.policy.draws() {
-            let drawn = different(count, among.len(), draw).map(|nth| among[nth] as usize);
+            let drawn =
+                draw_distinct(count, candidates.len(), draw).map(|nth| candidates[nth] as usize);
             return drawn.min_by_key(|at| servers[*at].open);
         }
         match self.policy {
             Policy::IpHash => {
                 // Hashing again, over all servers, moves only the clients of a missing one.
                 let hashes = ip_hash(client).take(20);
-                let hit = hashes.map(|it| it % servers.len() as u32).find(|at| among.contains(at));
-                hit.map(|at| at as usize).or_else(|| in_turn(servers, all, |_| true))
+                let hit =
+                    hashes.map(|it| it % servers.len() as u32).find(|at| candidates.contains(at));
+                hit.map(|at| at as usize).or_else(|| round_robin(servers, all, |_| true))
             }
             Policy::LeastConnections | Policy::WeightedLeast => {
-                let by_load = |a: &Known, b: &Known| (a.open * b.weight).cmp(&(b.open * a.weight));
+                let by_load =
+                    |a: &Server, b: &Server| (a.open * b.weight).cmp(&(b.open * a.weight));
                 let least =
                     all.clone().map(|at| &servers[at]).min_by(|a, b| by_load(a, b))?.clone();
-                in_turn(servers, all, |server| by_load(server, &least).is_eq())
+                round_robin(servers, all, |server| by_load(server, &least).is_eq())
             }
-            _ => in_turn(servers, all, |_| true),
+            _ => round_robin(servers, all, |_| true),
         }
     }
 
-    /// The best servers that have not refused a request.
-    fn rest(&self, tries: &Tries) -> Option<Vec<u32>> {
+    /// The candidates for a retry, or for an empty pool: the best ranked servers that have not refused the request.
+    fn fallback(&self, tries: &Tries) -> Option<Vec<u32>> {
         let rank = |at: u32| (self.is_out(at as usize), tries.lost == Some(at));
         let left = (0..self.servers.len() as u32).filter(|at| !tries.refused.contains(at));
         let best = left.clone().map(rank).min()?;
@@ -154,15 +157,16 @@ impl Balancer {
     }
 }
 
-/// Smooth weighted round robin: each server earns its weight, and the one with the most credit pays for all.
-fn in_turn(
-    servers: &mut [Known],
-    among: impl Iterator<Item = usize>,
-    takes_part: impl Fn(&Known) -> bool,
+/// Smooth weighted round robin. Each server's credit grows by its weight. The server with the most credit is chosen,
+/// and loses the sum of the weights.
+fn round_robin(
+    servers: &mut [Server],
+    candidates: impl Iterator<Item = usize>,
+    is_eligible: impl Fn(&Server) -> bool,
 ) -> Option<usize> {
     let (mut best, mut total) = (None::<usize>, 0);
-    for at in among {
-        if takes_part(&servers[at]) {
+    for at in candidates {
+        if is_eligible(&servers[at]) {
             servers[at].credit += servers[at].weight;
             total += servers[at].weight;
             best = best.filter(|best| servers[*best].credit >= servers[at].credit).or(Some(at));
@@ -173,7 +177,7 @@ fn in_turn(
 }
 
 /// Up to three different random numbers below `bound`, by one draw each.
-fn different(
+fn draw_distinct(
     count: usize,
     bound: usize,
     draw: &mut dyn FnMut(u32) -> u32,
@@ -244,7 +248,7 @@ mod tests {
                 digits /= bound;
                 digit
             };
-            let it: Vec<_> = different(3, 5, &mut draw).collect();
+            let it: Vec<_> = draw_distinct(3, 5, &mut draw).collect();
             assert!(it[0] != it[1] && it[1] != it[2] && it[0] != it[2], "{it:?}");
             assert!(it.iter().all(|at| *at < 5) && seen.insert(it));
         }

@@ -50,11 +50,11 @@ impl Counting {
     /// assert!(!filter.remove(Key::of(b"ann")));
     /// ```
     pub fn remove(&mut self, key: Key) -> bool {
-        let is_there = self.contains(key);
-        if is_there {
+        let is_present = self.contains(key);
+        if is_present {
             self.change(key, |count| count.saturating_sub(1));
         }
-        is_there
+        is_present
     }
 
     /// Changes each counter of a key that is not full.
@@ -72,8 +72,8 @@ impl Counting {
         u8::MAX >> (8 - self.width)
     }
 
-    /// The byte of a counter, and its lowest bit there.
-    fn place(&self, slot: u64) -> (usize, u64) {
+    /// The index of a counter's byte, and its bit offset there.
+    fn locate(&self, slot: u64) -> (usize, u64) {
         assert!(slot < self.counters, "there is no such counter");
         let bit = slot * u64::from(self.width);
         ((bit / 8) as usize, bit % 8)
@@ -100,12 +100,12 @@ impl Slots for Counting {
     }
 
     fn get(&self, slot: u64) -> u8 {
-        let (byte, shift) = self.place(slot);
+        let (byte, shift) = self.locate(slot);
         self.bytes[byte] >> shift & self.full()
     }
 
     fn set(&mut self, slot: u64, value: u8) {
-        let ((byte, shift), full) = (self.place(slot), self.full());
+        let ((byte, shift), full) = (self.locate(slot), self.full());
         self.bytes[byte] = self.bytes[byte] & !(full << shift) | (value & full) << shift;
     }
 }

@@ -51,7 +51,7 @@ impl Key {
     }
 }
 
-/// Whether the lowest bit is set in each of so many words, which are at least one.
+/// Whether the lowest bit is set in each of `times` words. `times` is at least 1.
 ///
 /// Half of a filter's bits are set, so the processor cannot predict one of them. It can predict the AND of several.
 #[inline]

@@ -114,7 +114,8 @@ fn rate(bits: f64, blocks: f64, keys: u64, hashes: u32) -> f64 {
     different.iter().zip(all.0).map(|(chance, to)| chance * to[0]).sum()
 }
 
-/// The chances of a step from one number of unset bits to each number that is no greater.
+/// The transition matrix of a Markov chain: the probability of a step from one number of unset bits to each number that
+/// is no greater.
 #[derive(Clone)]
 struct Chain(Vec<Vec<f64>>);
 

@@ -1,13 +1,12 @@
-//! A buffer pool: the pages of a file that are in memory, and what goes to and from the disk.
+//! A buffer pool: the pages of a file that are in memory, and the disk I/O that they cause.
 //!
-//! So many pages fit. A page that is wanted and not there is read, and the page that was used least
-//! recently makes room for it; if that one was changed since it was read it is written first. Every
-//! access takes the same time, however large the pool: the pages are linked in the order of their
-//! use, and each page's number leads to its frame.
+//! The pool has a fixed capacity. A missing page is read from disk, and the least recently used page is evicted for it.
+//! A dirty page is written before it is evicted. Every access takes constant time: the frames form an LRU list, and a
+//! page table maps each page number to its frame.
 //!
 //! Source: W. Effelsberg, T. Härder, *Principles of Database Buffer Management*, 1984.
 
-use super::sheaf::Sheaf;
+use super::sheaf::CowVec;
 use super::tree::{PageId, Touch};
 use kernel::Aside;
 use std::hash::{Hash, Hasher};
@@ -30,29 +29,29 @@ struct Frame {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pool {
     room: u32,
-    frames: Sheaf<Frame>,
+    frames: CowVec<Frame>,
     /// The frame of each page of the file.
-    of_page: Sheaf<u32>,
+    page_table: CowVec<u32>,
     newest: u32,
     oldest: u32,
     used: u32,
-    /// How often, not what is there: no two pools are told apart by it.
+    /// Statistics only: they do not count when two pools are compared.
     traffic: Aside<Traffic>,
 }
 
-/// What has gone to and from the disk.
+/// The counters of hits and of disk I/O.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Traffic {
-    /// How often a page was wanted that was there.
+    /// Accesses to a page that was in memory.
     pub hits: u64,
-    /// How often a page was wanted that had to be read: misses.
+    /// Pages that were read from disk: misses.
     pub read: u64,
-    /// How often a changed page was written.
+    /// Dirty pages that were written to disk.
     pub written: u64,
 }
 
 impl Traffic {
-    /// What has come since.
+    /// The difference from an earlier reading of the counters.
     pub fn since(self, before: Traffic) -> Traffic {
         Traffic {
             hits: self.hits - before.hits,
@@ -62,7 +61,7 @@ impl Traffic {
     }
 }
 
-/// By which pages are there, in the order of their use.
+/// Hashes the capacity, and the pages with their dirty flags in LRU order.
 impl Hash for Pool {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.room.hash(hasher);
@@ -75,12 +74,12 @@ impl Hash for Pool {
 }
 
 impl Pool {
-    /// A pool with room for so many pages, at least one, and nothing in it.
+    /// An empty pool with a capacity of `room` pages, at least one.
     pub fn new(room: u32) -> Pool {
         Pool {
             room: room.max(1),
-            frames: Sheaf::default(),
-            of_page: Sheaf::default(),
+            frames: CowVec::default(),
+            page_table: CowVec::default(),
             newest: NONE,
             oldest: NONE,
             used: 0,
@@ -88,7 +87,7 @@ impl Pool {
         }
     }
 
-    /// For how many pages there is room.
+    /// The capacity in pages.
     pub fn room(&self) -> u32 {
         self.room
     }
@@ -98,32 +97,32 @@ impl Pool {
         self.used
     }
 
-    /// What has gone to and from the disk so far.
+    /// The hits and the disk I/O so far.
     pub fn traffic(&self) -> Traffic {
         self.traffic.0
     }
 
-    /// Whether a page is in memory, and whether it has been changed there: `None` where it is not.
+    /// Whether a page is dirty. `None` if it is not in memory.
     pub fn is_dirty(&self, page: PageId) -> Option<bool> {
         self.frames.get(self.frame_of(page)).map(|frame| frame.is_dirty)
     }
 
-    /// How many of the pages in memory have been changed there.
+    /// The number of dirty pages.
     pub fn dirty(&self) -> u32 {
         (0..self.used).filter(|at| self.frames.get(*at).is_some_and(|f| f.is_dirty)).count() as u32
     }
 
-    /// What an operation of a tree does, done to its pages.
+    /// Applies one page access of a tree operation.
     pub fn touch(&mut self, touch: Touch) {
         match touch {
-            Touch::Read(page) => self.want(page, false),
-            Touch::Write(page) => self.want(page, true),
-            Touch::Made(page) => self.bring(page, true),
+            Touch::Read(page) => self.access(page, false),
+            Touch::Write(page) => self.access(page, true),
+            Touch::Made(page) => self.load(page, true),
             Touch::Split(_) | Touch::Root(_) => {}
         }
     }
 
-    /// Another room from now on. Where it is smaller, the pages that were used least recently go.
+    /// Changes the capacity. If it shrinks, the least recently used pages are evicted.
     pub fn resize(&mut self, room: u32) {
         self.room = room.max(1);
         while self.used > self.room {
@@ -131,7 +130,7 @@ impl Pool {
         }
     }
 
-    /// Writes every page that has been changed, and says how many.
+    /// Writes every dirty page, and returns their number.
     pub fn flush(&mut self) -> u32 {
         let dirty = self.dirty();
         for at in 0..self.used {
@@ -144,15 +143,15 @@ impl Pool {
     }
 
     fn frame_of(&self, page: PageId) -> u32 {
-        self.of_page.get(page).copied().unwrap_or(NONE)
+        self.page_table.get(page).copied().unwrap_or(NONE)
     }
 
-    /// A page is wanted.
-    fn want(&mut self, page: PageId, is_dirty: bool) {
+    /// Accesses a page, and reads it from disk on a miss.
+    fn access(&mut self, page: PageId, is_dirty: bool) {
         let at = self.frame_of(page);
         if at == NONE {
             self.traffic.0.read += 1;
-            self.bring(page, is_dirty);
+            self.load(page, is_dirty);
             return;
         }
         // A page is written to right after it was read: that is one access.
@@ -166,8 +165,8 @@ impl Pool {
         }
     }
 
-    /// Brings a page into memory that is not there.
-    fn bring(&mut self, page: PageId, is_dirty: bool) {
+    /// Gives a frame to a page that is not in memory.
+    fn load(&mut self, page: PageId, is_dirty: bool) {
         if self.used == self.room {
             self.evict();
         }
@@ -178,56 +177,56 @@ impl Pool {
             None => drop(self.frames.push(frame)),
         }
         self.used += 1;
-        while self.of_page.len() <= page {
-            self.of_page.push(NONE);
+        while self.page_table.len() <= page {
+            self.page_table.push(NONE);
         }
-        self.point(page, at);
+        self.map_page(page, at);
         self.link(at);
     }
 
-    /// The page that was used least recently goes.
+    /// Evicts the least recently used page.
     fn evict(&mut self) {
         if let Some(frame) = self.remove(self.oldest) {
             self.traffic.0.written += u64::from(frame.is_dirty);
         }
     }
 
-    /// Pages of this kind are worth nothing any more: they go, and none is written.
-    pub fn forget(&mut self, is_kind: impl Fn(PageId) -> bool) {
-        for page in (0..self.of_page.len()).filter(|page| is_kind(*page)) {
+    /// Discards the pages that match, without writing the dirty ones.
+    pub fn forget(&mut self, is_obsolete: impl Fn(PageId) -> bool) {
+        for page in (0..self.page_table.len()).filter(|page| is_obsolete(*page)) {
             self.remove(self.frame_of(page));
         }
     }
 
-    /// Takes a frame away, where there is such a frame.
+    /// Removes the frame at an index, if it is in use.
     fn remove(&mut self, at: u32) -> Option<Frame> {
         let frame = self.frames.get(at).copied().filter(|_| at < self.used)?;
         self.unlink(at);
-        self.point(frame.page, NONE);
+        self.map_page(frame.page, NONE);
         self.used -= 1;
         self.fill_hole(at);
         Some(frame)
     }
 
-    /// The last frame moves to where one has gone, so that those in use stand together.
+    /// Moves the last frame into a freed one, so that the used frames stay contiguous.
     fn fill_hole(&mut self, hole: u32) {
         let last = self.used;
         let Some(moved) = self.frames.get(last).copied().filter(|_| hole != last) else { return };
         self.set_older(moved.newer, hole);
         self.set_newer(moved.older, hole);
-        self.point(moved.page, hole);
+        self.map_page(moved.page, hole);
         if let Some(frame) = self.frames.get_mut(hole) {
             *frame = moved;
         }
     }
 
-    fn point(&mut self, page: PageId, at: u32) {
-        if let Some(of_page) = self.of_page.get_mut(page) {
-            *of_page = at;
+    fn map_page(&mut self, page: PageId, at: u32) {
+        if let Some(page_table) = self.page_table.get_mut(page) {
+            *page_table = at;
         }
     }
 
-    /// Takes a frame out of the order.
+    /// Removes a frame from the LRU list.
     fn unlink(&mut self, at: u32) {
         if let Some(Frame { newer, older, .. }) = self.frames.get(at).copied() {
             self.set_older(newer, older);
@@ -235,7 +234,7 @@ impl Pool {
         }
     }
 
-    /// Makes a frame the one that was used last.
+    /// Makes a frame the most recently used one.
     fn link(&mut self, at: u32) {
         let older = self.newest;
         if let Some(frame) = self.frames.get_mut(at) {
@@ -245,7 +244,7 @@ impl Pool {
         self.newest = at;
     }
 
-    /// The frame after `at`; where there is no `at`, the newest.
+    /// Sets the `older` link of frame `at`. If there is no such frame, sets the newest end of the list.
     fn set_older(&mut self, at: u32, older: u32) {
         match self.frames.get_mut(at) {
             Some(frame) => frame.older = older,
@@ -253,7 +252,7 @@ impl Pool {
         }
     }
 
-    /// The frame before `at`; where there is no `at`, the oldest.
+    /// Sets the `newer` link of frame `at`. If there is no such frame, sets the oldest end of the list.
     fn set_newer(&mut self, at: u32, newer: u32) {
         match self.frames.get_mut(at) {
             Some(frame) => frame.newer = newer,

@@ -1,27 +1,27 @@
-//! A long list whose clones share what neither of them has changed since.
+//! A copy-on-write vector: its clones share the parts that neither has changed.
 //!
-//! It is kept in chunks behind counted references: a clone copies one reference a chunk, and a change
-//! copies one chunk, once after each clone. So a run may keep hundreds of states of a large tree.
+//! It is stored in reference-counted chunks. A clone copies one reference per chunk, and the first change after a clone
+//! copies one chunk. So a run can keep hundreds of states of a large tree.
 
 use std::rc::Rc;
 
-/// Items of a chunk.
+/// The number of items in a chunk.
 const CHUNK: usize = 64;
 
-/// A list that grows at its end.
+/// An append-only vector with copy-on-write chunks.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sheaf<T: Clone> {
+pub struct CowVec<T: Clone> {
     chunks: Vec<Rc<Vec<T>>>,
     len: u32,
 }
 
-impl<T: Clone> Default for Sheaf<T> {
-    fn default() -> Sheaf<T> {
-        Sheaf { chunks: Vec::new(), len: 0 }
+impl<T: Clone> Default for CowVec<T> {
+    fn default() -> CowVec<T> {
+        CowVec { chunks: Vec::new(), len: 0 }
     }
 }
 
-impl<T: Clone> Sheaf<T> {
+impl<T: Clone> CowVec<T> {
     /// How many items there are.
     pub fn len(&self) -> u32 {
         self.len
@@ -32,7 +32,7 @@ impl<T: Clone> Sheaf<T> {
         self.len == 0
     }
 
-    /// Appends an item and gives its place.
+    /// Appends an item and returns its index.
     pub fn push(&mut self, item: T) -> u32 {
         let at = self.len;
         if (at as usize).is_multiple_of(CHUNK) {
@@ -45,12 +45,12 @@ impl<T: Clone> Sheaf<T> {
         at
     }
 
-    /// The item at a place, where there is one.
+    /// The item at an index, if there is one.
     pub fn get(&self, at: u32) -> Option<&T> {
         self.chunks.get(at as usize / CHUNK)?.get(at as usize % CHUNK)
     }
 
-    /// The item at a place, to be changed, where there is one.
+    /// The item at an index, if there is one. Its chunk is copied first if it is shared.
     pub fn get_mut(&mut self, at: u32) -> Option<&mut T> {
         let chunk = self.chunks.get_mut(at as usize / CHUNK)?;
         Rc::make_mut(chunk).get_mut(at as usize % CHUNK)
@@ -62,13 +62,17 @@ impl<T: Clone> Sheaf<T> {
     }
 }
 
+// The released name.
+#[doc(hidden)]
+pub use self::CowVec as Sheaf;
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn a_clone_keeps_what_was_there_and_shares_the_rest() {
-        let mut list = Sheaf::default();
+        let mut list = CowVec::default();
         (0..1_000).for_each(|n| assert_eq!(list.push(n), n));
         let before = list.clone();
         *list.get_mut(130).unwrap() = 7;

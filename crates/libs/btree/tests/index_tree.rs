@@ -172,12 +172,12 @@ fn ascending_keys_are_split_at_the_edge_alone() {
         let mut tree = Tree::new(shape(256, 8, 8), Policy::full(split));
         let (mut edge, mut within) = (0, 0);
         for n in 0..20_000 {
-            let see = |touch| match touch {
+            let on_touch = |touch| match touch {
                 Touch::Split(cut) if cut.is_edge => edge += 1,
                 Touch::Split(_) => within += 1,
                 _ => {}
             };
-            tree.insert(n, 0, see).expect("keys are new");
+            tree.insert(n, 0, on_touch).expect("keys are new");
         }
         assert!(edge > 1_000 && within == 0, "{edge} and {within}");
     }

@@ -61,7 +61,7 @@ impl Bounds {
             return Err(OutOfBounds::TooLong { what, most, length });
         }
         match first_refused(&text) {
-            Some(strange) => Err(OutOfBounds::Strange { what, takes, found: strange.into() }),
+            Some(invalid) => Err(OutOfBounds::Strange { what, takes, found: invalid.into() }),
             None => Ok(text.into()),
         }
     }

@@ -14,7 +14,7 @@ const TAGS_MAX: usize = 8;
 pub fn refused_in_room(name: &str) -> Option<char> {
     let mut previous = None::<char>;
     name.chars().find(|&letter| {
-        // Beside ASCII these change nothing, so two rooms would look the same.
+        // After an ASCII character these are invisible, so two rooms would look the same.
         let only_shapes =
             is_zwj(letter) || letter == '\u{200c}' || is_emoji_presentation_selector(letter);
         let has_base = previous

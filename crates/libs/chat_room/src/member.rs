@@ -10,7 +10,7 @@ use std::collections::VecDeque;
 /// What a member keeps of a room, through any number of connections.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Member<T> {
-    heard: Position,
+    received: Position,
     last: u64,
     pending: VecDeque<Pending<T>>,
 }
@@ -28,7 +28,7 @@ pub struct Pending<T> {
     pub said: T,
 }
 
-/// What a member makes of an entry.
+/// How a member classifies an incoming entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Delivery {
     /// It is the next one.
@@ -41,20 +41,20 @@ pub enum Delivery {
 
 impl<T> Default for Member<T> {
     fn default() -> Member<T> {
-        Member { heard: Position::START, last: 0, pending: VecDeque::new() }
+        Member { received: Position::START, last: 0, pending: VecDeque::new() }
     }
 }
 
 impl<T> Member<T> {
     /// A member that continues from what it kept: its position, the last number that it gave, and
     /// the pending messages.
-    pub fn restored(heard: Position, last: u64, pending: VecDeque<Pending<T>>) -> Member<T> {
-        Member { heard, last, pending }
+    pub fn restored(received: Position, last: u64, pending: VecDeque<Pending<T>>) -> Member<T> {
+        Member { received, last, pending }
     }
 
     /// The position up to which it has received everything.
     pub fn heard(&self) -> Position {
-        self.heard
+        self.received
     }
 
     /// The last number that it gave to a message of its own.
@@ -62,7 +62,7 @@ impl<T> Member<T> {
         self.last
     }
 
-    /// Numbers up to this one are given already: in other rooms, or by an earlier stay in this one.
+    /// Skips the message numbers up to `last`, which were used in other rooms or in an earlier session.
     pub fn pass(&mut self, last: u64) {
         self.last = self.last.max(last);
     }
@@ -73,48 +73,47 @@ impl<T> Member<T> {
         self.pending.iter()
     }
 
-    /// Writes a message, which is pending from now on. Its [position](super::room::Submission::since) goes
-    /// along, the first time too.
+    /// Adds a message to the pending ones. Its [position](super::room::Submission::since) is sent with every copy,
+    /// including the first.
     pub fn say(&mut self, said: T) -> &Pending<T> {
         self.last += 1;
-        self.pending.push_back(Pending { mine: self.last, since: self.heard, said });
+        self.pending.push_back(Pending { mine: self.last, since: self.received, said });
         &self.pending[self.pending.len() - 1]
     }
 
-    /// Pending messages with numbers above `sent` are sent now for the first time. So they cannot
-    /// stand before this position, however long they have waited for a connection.
+    /// Records that the pending messages with numbers above `sent` are now sent for the first time. They cannot be
+    /// stored before the current position, however long they have waited for a connection.
     pub fn send(&mut self, sent: u64) {
-        let heard = self.heard;
+        let received = self.received;
         let unsent = self.pending.iter_mut().filter(|pending| pending.mine > sent);
-        unsent.for_each(|pending| pending.since = heard);
+        unsent.for_each(|pending| pending.since = received);
     }
 
-    /// One of its own messages is over: stored, refused, or given up. Returns it, where it was
-    /// pending.
+    /// Removes a pending message because it was stored, refused or abandoned. Returns it if it was pending.
     pub fn over(&mut self, mine: u64) -> Option<Pending<T>> {
         let index = self.pending.iter().position(|pending| pending.mine == mine)?;
         self.pending.remove(index)
     }
 
-    /// The room has let it in: entries follow `from`, which is its own position unless something is
-    /// missing or the stream is a different one.
+    /// Records a successful join. The next entries follow `from`, which is the member's own position unless messages
+    /// are missing or the stream is a different one.
     pub fn joined(&mut self, resumed: Resumed, from: Position) {
-        self.heard = from;
+        self.received = from;
         if resumed == Resumed::Anew {
             // Its old positions mean nothing in this stream.
             self.pending.iter_mut().for_each(|pending| pending.since = Position::START);
         }
     }
 
-    /// An entry has come.
+    /// Receives an entry, and advances the position if it is the next one.
     pub fn hear(&mut self, at: Position) -> Delivery {
-        if at.seq <= self.heard.seq {
+        if at.seq <= self.received.seq {
             return Delivery::Again;
         }
-        if at.seq > self.heard.seq + 1 {
+        if at.seq > self.received.seq + 1 {
             return Delivery::Gap;
         }
-        self.heard = at;
+        self.received = at;
         Delivery::Next
     }
 }

@@ -7,7 +7,7 @@
 
 use std::collections::VecDeque;
 
-/// How much may wait for one reader.
+/// The limits of one reader's send queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Space {
     /// At most so many frames.
@@ -63,7 +63,7 @@ impl<F> Outbox<F> {
         self.frames.is_empty()
     }
 
-    /// Takes the first frame out; its bytes are what it was put in with.
+    /// Removes the first frame. `bytes` must return the size that was passed to [`Outbox::put`].
     pub fn next(&mut self, bytes: impl Fn(&F) -> usize) -> Option<F> {
         let frame = self.frames.pop_front()?;
         self.bytes -= bytes(&frame) as u64;

@@ -142,21 +142,21 @@ pub enum Tell {
     Came {
         /// The room.
         room: RoomName,
-        /// Who.
+        /// The member who joined.
         person: Person,
     },
     /// A member has left, or lost its connection.
     Left {
         /// The room.
         room: RoomName,
-        /// Who.
+        /// The member's public id.
         who: Id,
     },
     /// A member is typing.
     Typing {
         /// The room.
         room: RoomName,
-        /// Who.
+        /// The member's public id.
         who: Id,
     },
     /// The storage does not answer: new messages wait, and nothing is lost. Sent again with `false`
@@ -185,7 +185,7 @@ pub struct Welcome {
     /// The messages since then, or the latest ones; oldest first. Those that would make the frame
     /// too large follow as [`Tell::Said`].
     pub past: Vec<Said>,
-    /// Who is in the room, the client included.
+    /// The members in the room, including the client.
     pub here: Vec<Person>,
 }
 

@@ -83,8 +83,8 @@ pub enum SubmitOutcome {
     Waits,
     /// It has been stored before, at this position.
     Stored(Position),
-    /// Nobody can know whether it was stored: it was first sent too long ago, or it repeats a
-    /// message that its author had already received. Its author decides.
+    /// The room cannot know whether it was stored: it was first sent too long ago, or it repeats a message that its
+    /// author had already received. Its author decides.
     Unknown,
 }
 
@@ -115,7 +115,7 @@ pub enum LearnOutcome {
 
 /// The contents of a message, as a room needs to know them: their size and their digest.
 pub trait Payload {
-    /// Its bytes, or what stands for them.
+    /// Its size in bytes, or an estimate.
     fn bytes(&self) -> usize;
 
     /// A digest of what a resend repeats. By default all messages with one number count as copies.
@@ -138,7 +138,7 @@ pub struct Retention {
 /// The end of a room's stream, and the messages that wait to be stored after it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Room<T> {
-    hold: Retention,
+    retention: Retention,
     /// The position before the first entry that is held.
     floor: Position,
     held: VecDeque<Entry<T>>,
@@ -179,10 +179,10 @@ struct Waiting<T> {
 }
 
 impl<T: Clone + Payload> Room<T> {
-    /// A room whose stream has got as far as `floor`, of which nothing is held.
-    pub fn new(hold: Retention, floor: Position) -> Room<T> {
+    /// An empty room whose stream continues after `floor`.
+    pub fn new(retention: Retention, floor: Position) -> Room<T> {
         Room {
-            hold,
+            retention,
             floor,
             held: VecDeque::new(),
             held_bytes: 0,
@@ -218,8 +218,8 @@ impl<T: Clone + Payload> Room<T> {
 
     /// Takes a member's message, unless it is a duplicate. `id` will be its id, and is another for
     /// each call.
-    pub fn take(&mut self, say: Submission<T>, id: Id) -> SubmitOutcome {
-        let Submission { who, mine, since, said } = say;
+    pub fn take(&mut self, submission: Submission<T>, id: Id) -> SubmitOutcome {
+        let Submission { who, mine, since, said } = submission;
         let identity = Identity::of(who, mine, &said);
         match self.known.get(&identity) {
             Some(Some(at)) if self.was_received(*at, since) => return SubmitOutcome::Unknown,
@@ -270,11 +270,11 @@ impl<T: Clone + Payload> Room<T> {
         }
         let identity = Identity::of(entry.who, entry.mine, &entry.said);
         if let Some(None) = self.known.get(&identity) {
-            let is_it = |waiting: &Waiting<T>| {
+            let is_same = |waiting: &Waiting<T>| {
                 Identity::of(waiting.who, waiting.mine, &waiting.said) == identity
             };
             // A server's own stored messages come in the order in which they wait.
-            let index = self.waiting.iter().position(is_it);
+            let index = self.waiting.iter().position(is_same);
             index.and_then(|index| self.waiting.remove(index));
         }
         self.append(entry);
@@ -312,12 +312,12 @@ impl<T: Clone + Payload> Room<T> {
     }
 
     /// The index of the first entry after a position, where everything after it is held.
-    fn index_after(&self, place: Position) -> Option<usize> {
-        if place == self.floor {
+    fn index_after(&self, position: Position) -> Option<usize> {
+        if position == self.floor {
             return Some(0);
         }
-        let index = usize::try_from(place.seq.checked_sub(self.floor.seq + 1)?).ok()?;
-        (self.held.get(index)?.at == place).then_some(index + 1)
+        let index = usize::try_from(position.seq.checked_sub(self.floor.seq + 1)?).ok()?;
+        (self.held.get(index)?.at == position).then_some(index + 1)
     }
 
     /// Whether an author who had received everything up to `since` had the entry at `at`.
@@ -329,8 +329,8 @@ impl<T: Clone + Payload> Room<T> {
         self.known.insert(Identity::of(entry.who, entry.mine, &entry.said), Some(entry.at));
         self.held_bytes += entry.said.bytes() as u64;
         self.held.push_back(entry);
-        while self.held.len() > self.hold.entries as usize
-            || self.held_bytes > u64::from(self.hold.bytes)
+        while self.held.len() > self.retention.entries as usize
+            || self.held_bytes > u64::from(self.retention.bytes)
         {
             let Some(oldest) = self.held.pop_front() else { break };
             self.held_bytes -= oldest.said.bytes() as u64;

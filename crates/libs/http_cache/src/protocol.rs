@@ -1,5 +1,5 @@
-//! What the companion tells the page about its edge, as JSON below `/edge/` on the site's address. The
-//! edge itself has an address of its own, where no path is taken.
+//! The companion's JSON API for its edge, below `/edge/` on the site's address. The edge itself listens on another
+//! address, where no path is reserved.
 //!
 //! | address | answer |
 //! | --- | --- |
@@ -12,22 +12,22 @@ use serde::{Deserialize, Serialize};
 
 use super::policy::Rules;
 
-/// Which edge there is.
+/// The edge's configuration.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct About {
     /// Where it listens.
     pub address: String,
-    /// The origin behind it; none where it is the one to try a cache with.
+    /// The origin behind it; `None` for the demo origin.
     pub origin: Option<String>,
     /// Whether this page may change something without a token.
     pub is_trusted: bool,
-    /// By which it keeps.
+    /// Its caching rules.
     #[serde(with = "OwnRules")]
     pub rules: Rules,
 }
 
-/// [`Rules`] in JSON. They know nothing of that themselves, since the page's service worker has no use
-/// for it.
+/// The JSON form of [`Rules`]. That type does not derive serde itself, because the page's service worker does not need
+/// it.
 #[derive(Serialize, Deserialize)]
 #[serde(remote = "Rules")]
 struct OwnRules {
@@ -64,7 +64,7 @@ pub struct Fetched {
 pub struct Happened {
     /// The method.
     pub method: String,
-    /// The path, without what stands behind a question mark.
+    /// The path, without the query.
     pub path: String,
     /// The status of the answer.
     pub status: u16,

@@ -15,7 +15,7 @@ pub fn deciding(fields: &impl Fields) -> (&'static str, Directives) {
 /// The header that decides unless one for CDNs does.
 pub const CACHE_CONTROL: &str = "Cache-Control";
 
-/// [`Refusal::word`], which tells a TTL that has run out from a missing one.
+/// [`Refusal::word`], except that a TTL that has expired on arrival gets another word than a missing TTL.
 pub fn refusal_word<F: Fields>(refusal: Refusal, response: &Response<'_, F>) -> &'static str {
     let has_ttl = || {
         let (header, directives) = deciding(response.fields);

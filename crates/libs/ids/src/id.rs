@@ -1,10 +1,9 @@
 //! The real generator of Snowflake ids: what the lab models, for threads of this machine.
 //!
 //! [`Generator`] makes ids of one worker under a [`Layout`]. It is shared by reference: an `Arc`, a
-//! `static` behind a `LazyLock`, or the state of a server. [`try_next`](Generator::try_next) never
-//! waits, so it serves in asynchronous code too: on an error that passes, [`IdError::until_ms`]
-//! says when to ask again. [`next_within`](Generator::next_within) waits on the thread, up to a
-//! timeout.
+//! `static` behind a `LazyLock`, or the state of a server. [`try_next`](Generator::try_next) never blocks, so
+//! asynchronous code can use it too: after a transient error, [`IdError::until_ms`] says when to retry.
+//! [`next_within`](Generator::next_within) blocks the thread, up to a timeout.
 //!
 //! **One word.** All that a worker remembers, the tick and the sequence of its last id, is one
 //! atomic word. An id costs one load, one reading of the clock, [`rule::ordinary`], and one
@@ -36,14 +35,14 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! Ids leave as strings of digits wherever JSON or JavaScript may read them: see [`Id`].
+//! Send ids as strings of digits wherever JSON or JavaScript may read them: see [`Id`].
 //!
 //! Proved with loom (`cargo xtask test loom`), measured by `benches/id.rs`.
 
 #![allow(clippy::disallowed_types, reason = "the real generator reads the real clock")]
 
 use super::layout::{Layout, LayoutError, Parts};
-use super::places::{Measured, Shape};
+use super::places::{RuntimeLayout, Shape};
 use super::rule::{self, Answer, Last, Policy, Step};
 use super::sync::{AtomicU64, Ordering, pause};
 use super::written::Id;
@@ -112,13 +111,13 @@ pub enum IdError {
          have the clock slewed and not stepped, or let the generator wait or borrow"
     )]
     ClockBack {
-        /// By how much, at the length of a tick.
+        /// By how much, in whole ticks converted to milliseconds.
         behind_ms: u64,
     },
     /// The clock has gone back, and ids come again when it has caught up.
     #[error("the clock is {behind_ms} ms behind the last id: there are ids again at {until_ms}")]
     Behind {
-        /// By how much, at the length of a tick.
+        /// By how much, in whole ticks converted to milliseconds.
         behind_ms: u64,
         /// When the clock has caught up.
         until_ms: u64,
@@ -129,16 +128,16 @@ pub enum IdError {
         /// When the next tick begins, or what was borrowed is paid back.
         until_ms: u64,
     },
-    /// The clock stands after the last tick.
+    /// The clock is past the last tick.
     #[error(
         "the timestamps of this layout ended at {spent_ms}: take one with more bits of time, longer \
          ticks or a later epoch"
     )]
     Spent {
-        /// When they did.
+        /// When the timestamps ran out.
         spent_ms: u128,
     },
-    /// The clock stands before the first tick.
+    /// The clock is before the epoch.
     #[error(
         "the clock says {now_ms}, which is before the layout’s epoch {epoch_ms}: set the clock"
     )]
@@ -151,7 +150,7 @@ pub enum IdError {
 }
 
 impl IdError {
-    /// When to ask again, in milliseconds since 1970; `None` where waiting is of no use.
+    /// When to retry, in milliseconds since 1970; `None` if waiting does not help.
     pub fn until_ms(self) -> Option<u64> {
         match self {
             IdError::Behind { until_ms, .. } | IdError::Exhausted { until_ms } => Some(until_ms),
@@ -162,32 +161,32 @@ impl IdError {
 
 /// Why an attempt made no id.
 enum Miss {
-    /// Another thread has made an id in between.
-    Overtaken,
+    /// Another thread won the compare-exchange.
+    Contended,
     /// This word and this reading of the clock need the slow path.
-    Extraordinary { word: u64, now_ms: i64 },
+    SlowPath { word: u64, now_ms: i64 },
 }
 
 /// How many times the backoff of a retrying thread doubles.
-const LOSSES_MAX: u32 = 5;
+const BACKOFF_DOUBLINGS_MAX: u32 = 5;
 
-/// Says that a worker has made no id yet. No id without its worker is this: a layout has a bit of
-/// worker, or an unused bit, or its last tick is left out.
+/// The word of a worker that has made no id yet. No real word equals it: a layout has a worker bit or an unused bit, or
+/// else its last tick is not used.
 const NONE: u64 = u64::MAX;
 
 /// Makes the ids of one worker.
 #[derive(Debug)]
-pub struct Generator<C = SystemClock, S = Measured> {
+pub struct Generator<C = SystemClock, S = RuntimeLayout> {
     word: Word,
     policy: Policy,
     shape: S,
-    /// The worker's number at its place.
+    /// The worker id, shifted to its position in an id.
     worker: u64,
     clock: C,
 }
 
-/// The last id without its worker, or [`NONE`]; on cache lines of its own, since every id writes it
-/// and reads what stands beside it.
+/// The last id without its worker id, or [`NONE`]. It has cache lines of its own to avoid false sharing: every id
+/// writes it and reads the neighbouring fields.
 #[derive(Debug)]
 #[repr(align(128))]
 struct Word(AtomicU64);
@@ -249,8 +248,7 @@ impl<C: Clock, S: Shape> Generator<C, S> {
         self.shape.layout()
     }
 
-    /// The next id. It is greater than every id whose making has come to its end before this call
-    /// began, and equal to none.
+    /// The next id. It is unique, and greater than every id that was returned before this call began.
     ///
     /// # Errors
     /// When there is none now: see [`IdError::until_ms`].
@@ -258,7 +256,7 @@ impl<C: Clock, S: Shape> Generator<C, S> {
     pub fn try_next(&self) -> Result<Id, IdError> {
         match self.attempt(self.word.0.load(Ordering::Acquire)) {
             Ok(id) => Ok(id),
-            Err(miss) => self.after_miss(miss),
+            Err(miss) => self.slow_path(miss),
         }
     }
 
@@ -270,14 +268,14 @@ impl<C: Clock, S: Shape> Generator<C, S> {
         // The clock is read after the word, on every attempt: see above.
         let now_ms = self.clock.unix_ms();
         let Some(now) = places.tick(now_ms) else {
-            return Err(Miss::Extraordinary { word, now_ms });
+            return Err(Miss::SlowPath { word, now_ms });
         };
         match rule::ordinary(self.last(word), now, places.bounds) {
-            // Two exchanges, so that the processor guesses which one it is; with one, each id would
-            // wait for the comparison of the ticks.
+            // Two separate exchanges let the processor predict the branch. With one, each id would wait for the
+            // comparison of the ticks.
             Some(Step::Up) => self.exchange(word, places.up(word)),
             Some(Step::Anew) => self.exchange(word, places.anew(now)),
-            None => Err(Miss::Extraordinary { word, now_ms }),
+            None => Err(Miss::SlowPath { word, now_ms }),
         }
     }
 
@@ -286,25 +284,25 @@ impl<C: Clock, S: Shape> Generator<C, S> {
     fn exchange(&self, word: u64, new: u64) -> Result<Id, Miss> {
         match self.word.0.compare_exchange(word, new, Ordering::AcqRel, Ordering::Acquire) {
             Ok(_) => Ok(Id::new(new | self.worker)),
-            Err(_) => Err(Miss::Overtaken),
+            Err(_) => Err(Miss::Contended),
         }
     }
 
     /// The slow path: decides the rare cases, and retries while other threads are faster.
     #[cold]
     #[inline(never)]
-    fn after_miss(&self, mut miss: Miss) -> Result<Id, IdError> {
-        let mut losses: u32 = 0;
+    fn slow_path(&self, mut miss: Miss) -> Result<Id, IdError> {
+        let mut doublings: u32 = 0;
         loop {
             let tried = match miss {
-                Miss::Overtaken => {
+                Miss::Contended => {
                     // An immediate retry takes the word's cache line from a thread that is about to
                     // get an id. With a short backoff, all threads get theirs sooner.
-                    (0..1_u32 << losses).for_each(|_| spin_loop());
-                    losses = (losses + 1).min(LOSSES_MAX);
+                    (0..1_u32 << doublings).for_each(|_| spin_loop());
+                    doublings = (doublings + 1).min(BACKOFF_DOUBLINGS_MAX);
                     self.attempt(self.word.0.load(Ordering::Acquire))
                 }
-                Miss::Extraordinary { word, now_ms } => self.decide(word, now_ms)?,
+                Miss::SlowPath { word, now_ms } => self.decide(word, now_ms)?,
             };
             match tried {
                 Ok(id) => return Ok(id),
@@ -313,14 +311,14 @@ impl<C: Clock, S: Shape> Generator<C, S> {
         }
     }
 
-    /// What is to be done where the case is not an ordinary one.
+    /// Handles the cases that [`rule::ordinary`] does not: applies the policy, then exchanges or fails.
     fn decide(&self, word: u64, now_ms: i64) -> Result<Result<Id, Miss>, IdError> {
         let places = self.shape.places();
         let before = IdError::BeforeEpoch { now_ms, epoch_ms: self.shape.layout().epoch_ms };
         let now = places.tick(now_ms).ok_or(before)?;
         match rule::next(self.last(word), now, self.policy, places.bounds) {
             (_, Answer::Made(next)) => Ok(self.exchange(word, places.word(next))),
-            (_, answer) => Err(self.why_not(answer, now)),
+            (_, answer) => Err(self.to_error(answer, now)),
         }
     }
 
@@ -333,7 +331,7 @@ impl<C: Clock, S: Shape> Generator<C, S> {
     #[inline]
     pub fn next_within(&self, within: Duration) -> Result<Id, IdError> {
         match self.try_next() {
-            Err(why) if why.until_ms().is_some() => self.wait(within),
+            Err(error) if error.until_ms().is_some() => self.wait(within),
             answer => answer,
         }
     }
@@ -341,7 +339,7 @@ impl<C: Clock, S: Shape> Generator<C, S> {
     #[cold]
     fn wait(&self, within: Duration) -> Result<Id, IdError> {
         let start = Instant::now();
-        let mut looks: u32 = 0;
+        let mut attempts: u32 = 0;
         loop {
             let answer = self.try_next();
             let Some(until_ms) = answer.err().and_then(IdError::until_ms) else {
@@ -353,8 +351,8 @@ impl<C: Clock, S: Shape> Generator<C, S> {
             }
             let missing = i128::from(until_ms) - i128::from(self.clock.unix_ms());
             let missing = u64::try_from(missing.max(0)).unwrap_or(u64::MAX);
-            pause(looks, Duration::from_millis(missing), left);
-            looks = looks.saturating_add(1);
+            pause(attempts, Duration::from_millis(missing), left);
+            attempts = attempts.saturating_add(1);
         }
     }
 
@@ -364,7 +362,7 @@ impl<C: Clock, S: Shape> Generator<C, S> {
     }
 
     #[cold]
-    fn why_not(&self, answer: Answer, now: u64) -> IdError {
+    fn to_error(&self, answer: Answer, now: u64) -> IdError {
         let layout = self.shape.layout();
         let length_ms = |ticks: u64| ticks.saturating_mul(layout.tick_ms);
         let instant_ms = |tick| u64::try_from(layout.instant_ms(tick)).unwrap_or(u64::MAX);

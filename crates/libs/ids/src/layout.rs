@@ -13,7 +13,7 @@ use std::fmt;
 /// What a field of an id holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// Nothing: always zero. A sign bit, or bits to spare.
+    /// Always zero: a sign bit, or spare bits.
     Unused,
     /// Ticks since the layout's epoch.
     Time,
@@ -29,7 +29,7 @@ pub enum Role {
 pub struct Field {
     /// What it holds.
     pub role: Role,
-    /// Its name, where the layout comes from.
+    /// Its name in the layout's source.
     pub name: &'static str,
     /// How many bits it has; may be none.
     pub bits: u8,
@@ -43,7 +43,7 @@ pub const FIELDS_MAX: usize = 5;
 pub struct Layout {
     /// In links and on the command line, in kebab-case.
     pub key: &'static str,
-    /// Whose it is.
+    /// The name that is displayed.
     pub title: &'static str,
     /// When tick 0 began, in milliseconds since 1970-01-01T00:00:00Z.
     pub epoch_ms: u64,
@@ -62,14 +62,14 @@ pub struct Parts {
     pub ticks: u64,
     /// The number of the worker.
     pub worker: u64,
-    /// The place among the ids of that worker in that tick.
+    /// The sequence number within that worker and tick.
     pub sequence: u64,
 }
 
 /// Why there is no such layout, or no such id under it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LayoutError {
-    /// The fields of a layout of one's own do not fit.
+    /// The fields of a custom layout do not fit.
     #[error("{time} bits of time, {worker} of worker and {sequence} of sequence are {} bits; an id \
              has 63 beside its sign, or 64 without one", time + worker + sequence)]
     TooMany {
@@ -219,7 +219,7 @@ const fn mask(bits: u32) -> u64 {
 }
 
 impl Layout {
-    /// A layout of one's own: any unused bits, then time, worker and sequence.
+    /// A custom layout: any unused bits, then time, worker and sequence.
     ///
     /// # Errors
     /// When the fields are more than 64 bits, or when there is no time in it.
@@ -259,7 +259,7 @@ impl Layout {
         Layout { simulated_from: unix_ms, ..self }
     }
 
-    /// That instant.
+    /// The instant that [`Layout::simulated_from`] set.
     #[doc(hidden)]
     pub const fn simulation_start(&self) -> Option<u64> {
         self.simulated_from
@@ -322,7 +322,7 @@ impl Layout {
         self.per_tick().saturating_mul(1_000) / self.tick_ms
     }
 
-    /// The first instant that no timestamp can tell, in milliseconds since 1970.
+    /// The first instant at which the timestamp overflows, in milliseconds since 1970.
     pub fn spent_ms(&self) -> u128 {
         let ticks = u128::from(self.most(Role::Time)) + 1;
         u128::from(self.epoch_ms) + ticks * u128::from(self.tick_ms)
@@ -358,11 +358,11 @@ impl Layout {
         let mut left = values.map(|(role, _)| self.bits(role));
         let mut id = 0;
         for (field, shift) in self.fields() {
-            let Some(place) = values.iter().position(|(role, _)| *role == field.role) else {
+            let Some(index) = values.iter().position(|(role, _)| *role == field.role) else {
                 continue;
             };
-            left[place] -= u32::from(field.bits);
-            let value = values[place].1 >> left[place] & mask(u32::from(field.bits));
+            left[index] -= u32::from(field.bits);
+            let value = values[index].1 >> left[index] & mask(u32::from(field.bits));
             id |= value << shift;
         }
         Ok(id)
@@ -380,7 +380,7 @@ impl Layout {
         Parts { ticks: of(Role::Time), worker: of(Role::Worker), sequence: of(Role::Sequence) }
     }
 
-    /// The bits that an id has set where the layout has none: an id of this layout has no such bit.
+    /// The bits of an id that are set but unused in this layout. A valid id has none.
     pub fn stray(&self, id: u64) -> u64 {
         let unused = self.fields().filter(|(field, _)| field.role == Role::Unused);
         unused.fold(0, |stray, (field, shift)| stray | id & mask(u32::from(field.bits)) << shift)

@@ -1,20 +1,20 @@
-//! Where the parts of an id go: what a generator's inner loop needs of its layout, worked out once.
+//! The shifts and bounds that a generator's inner loop needs, computed once from its layout.
 //!
-//! Of a layout that is known when the program is compiled, all of it is constants in that loop: a
-//! tenth of the loop's time hangs on that (`benches/id.rs`).
+//! If the layout is known at compile time, they are constants in that loop. That saves a tenth of the loop's time
+//! (`benches/id.rs`).
 
 use super::layout::{LAYOUTS, Layout, Role};
 use super::rule::{Bounds, Last};
 use std::num::NonZeroU64;
 
-/// Where a generator puts ticks and sequences, and how it tells its ticks.
+/// The shifts of timestamp and sequence, their bounds, and the definition of a tick.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Places {
     /// The last tick and the last sequence.
     pub bounds: Bounds,
-    /// How far left the ticks go.
+    /// The left shift of the timestamp.
     pub time_shift: u32,
-    /// How far left the sequence goes.
+    /// The left shift of the sequence.
     pub sequence_shift: u32,
     /// How long a tick lasts, in milliseconds.
     pub tick_ms: NonZeroU64,
@@ -23,7 +23,7 @@ pub struct Places {
 }
 
 impl Places {
-    /// The places of a layout.
+    /// Computes them from a layout.
     pub const fn of(layout: &Layout) -> Places {
         // A word of ones means “no id yet”. Where an id could be that word, the last tick is not used.
         let fills_word = layout.bits(Role::Time) + layout.bits(Role::Sequence) == 64;
@@ -38,7 +38,7 @@ impl Places {
                 Some(tick_ms) => tick_ms,
                 None => NonZeroU64::MIN,
             },
-            // A later epoch than any clock can tell is as good as the latest.
+            // No clock reaches an epoch above `i64::MAX`, so clamping it changes nothing.
             epoch_ms: if layout.epoch_ms > i64::MAX as u64 {
                 i64::MAX
             } else {
@@ -58,21 +58,21 @@ impl Places {
         Some(if self.tick_ms.get() == 1 { since } else { since / self.tick_ms })
     }
 
-    /// An id without its worker: one word.
+    /// Packs tick and sequence into a word: an id without its worker id.
     #[inline]
     pub fn word(self, last: Last) -> u64 {
         last.ticks << self.time_shift | last.sequence << self.sequence_shift
     }
 
-    /// What a word says.
+    /// Unpacks a word.
     #[inline]
     pub fn last(self, word: u64) -> Last {
         let sequence = word >> self.sequence_shift & self.bounds.sequence;
         Last { ticks: word >> self.time_shift, sequence }
     }
 
-    /// The word of the next sequence, which the rule allows ([`Step::Up`](super::rule::Step::Up)). To take the word apart
-    /// and to put it together again would be half of a generator's work.
+    /// The word with the next sequence ([`Step::Up`](super::rule::Step::Up)). It is one addition, because unpacking and
+    /// repacking the word would be half of a generator's work.
     #[inline]
     pub fn up(self, word: u64) -> u64 {
         word + (1 << self.sequence_shift)
@@ -85,28 +85,28 @@ impl Places {
     }
 }
 
-/// What a generator follows: a layout with its places.
+/// A generator's layout, with its precomputed [`Places`].
 pub trait Shape {
     /// The layout.
     fn layout(&self) -> Layout;
-    /// Its places.
+    /// Its shifts and bounds.
     fn places(&self) -> Places;
 }
 
 /// A layout that is chosen while the program runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Measured {
+pub struct RuntimeLayout {
     layout: Layout,
     places: Places,
 }
 
-impl From<Layout> for Measured {
-    fn from(layout: Layout) -> Measured {
-        Measured { layout, places: Places::of(&layout) }
+impl From<Layout> for RuntimeLayout {
+    fn from(layout: Layout) -> RuntimeLayout {
+        RuntimeLayout { layout, places: Places::of(&layout) }
     }
 }
 
-impl Shape for Measured {
+impl Shape for RuntimeLayout {
     fn layout(&self) -> Layout {
         self.layout
     }
@@ -117,25 +117,29 @@ impl Shape for Measured {
     }
 }
 
-/// A layout that is known when the program is compiled, by its place among [`LAYOUTS`].
+/// A layout that is known at compile time, by its index in [`LAYOUTS`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Known<const PLACE: usize>;
+pub struct ConstLayout<const INDEX: usize>;
 
-/// [`PROTOTYPE`](super::layout::PROTOTYPE), when compiled.
-pub type Prototype = Known<0>;
-/// [`TWITTER`](super::layout::TWITTER), when compiled.
-pub type Twitter = Known<1>;
+/// [`PROTOTYPE`](super::layout::PROTOTYPE) at compile time.
+pub type Prototype = ConstLayout<0>;
+/// [`TWITTER`](super::layout::TWITTER) at compile time.
+pub type Twitter = ConstLayout<1>;
 
-impl<const PLACE: usize> Shape for Known<PLACE> {
+impl<const INDEX: usize> Shape for ConstLayout<INDEX> {
     fn layout(&self) -> Layout {
-        LAYOUTS[PLACE]
+        LAYOUTS[INDEX]
     }
 
     #[inline]
     fn places(&self) -> Places {
-        const { Places::of(&LAYOUTS[PLACE]) }
+        const { Places::of(&LAYOUTS[INDEX]) }
     }
 }
+
+// The released names.
+#[doc(hidden)]
+pub use self::{ConstLayout as Known, RuntimeLayout as Measured};
 
 #[cfg(test)]
 mod tests {
@@ -150,7 +154,7 @@ mod tests {
         let twitter = Twitter::default();
         assert_eq!(
             (twitter.layout(), twitter.places()),
-            (TWITTER, Measured::from(TWITTER).places())
+            (TWITTER, RuntimeLayout::from(TWITTER).places())
         );
     }
 

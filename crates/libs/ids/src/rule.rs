@@ -1,5 +1,5 @@
-//! The rule by which a worker makes its next id: a pure function from what it remembers and what its
-//! clock says. The generator for real, the lab's model and the blog's shards all run this text.
+//! The rule by which a worker makes its next id: a pure function of its last id and its clock. The real generator, the
+//! lab's model and the blog's shards all run this code.
 //!
 //! A worker remembers the tick and the sequence of its last id, no more. While the tick stays the
 //! same the sequence goes up; a later tick begins at zero. Two things can go wrong: the sequence is
@@ -16,7 +16,7 @@ pub struct Last {
     pub sequence: u64,
 }
 
-/// What a worker does when its clock stands before its last id.
+/// What a worker does when its clock is behind its last id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Policy {
     /// Refuses until the clock has caught up. Twitter's.
@@ -35,7 +35,7 @@ pub enum Policy {
     Reset,
 }
 
-/// What comes of asking for an id.
+/// The result of a request for an id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Answer {
     /// The id of this tick and sequence; the worker remembers it as its last.
@@ -55,7 +55,7 @@ pub enum Answer {
         /// By how many ticks the clock is behind the last id; at least one.
         behind: u64,
     },
-    /// The timestamp has no bits left for what the clock says.
+    /// The timestamp has overflowed.
     Spent,
 }
 
@@ -77,8 +77,8 @@ pub enum Step {
     Anew,
 }
 
-/// The ordinary case: the clock stands in the tick of the last id, which has a sequence left, or in
-/// a later one. `None` where there is something to decide: see [`next`].
+/// The fast path: the clock is in the tick of the last id and a sequence is left, or it is in a later tick. `None` in
+/// all other cases, which [`next`] decides.
 ///
 /// Nearly every id comes from here, and it is all that a generator has in its inner loop.
 #[inline]
@@ -92,8 +92,8 @@ pub fn ordinary(last: Option<Last>, now: u64, bounds: Bounds) -> Option<Step> {
     (now <= bounds.ticks).then_some(step)
 }
 
-/// What a worker answers that remembers `last` (`None` before its first id) and whose clock says
-/// `now`, in ticks since the epoch; and what it remembers from then on.
+/// Returns a worker's new state and its answer. `last` is its last id (`None` before the first), and `now` is its clock
+/// in ticks since the epoch.
 #[inline]
 pub fn next(
     last: Option<Last>,
@@ -118,8 +118,8 @@ pub fn next(
             Policy::Refuse => return (last, Answer::Refused { behind }),
             Policy::Wait => return (last, Answer::Behind { until: id.ticks }),
             Policy::Reset => {
-                let forgetful = Last { sequence: 0, ..id };
-                return (Some(forgetful), Answer::Refused { behind });
+                let reset = Last { sequence: 0, ..id };
+                return (Some(reset), Answer::Refused { behind });
             }
             Policy::Borrow { ahead } if behind > ahead => {
                 return (last, Answer::Refused { behind });
@@ -130,14 +130,14 @@ pub fn next(
     if id.sequence < bounds.sequence {
         return made(id.ticks, id.sequence + 1);
     }
-    let lent = match policy {
+    let borrow_max = match policy {
         Policy::Borrow { ahead } => ahead,
         Policy::Refuse | Policy::Wait | Policy::Reset => 0,
     };
-    if behind < lent && id.ticks < bounds.ticks {
+    if behind < borrow_max && id.ticks < bounds.ticks {
         return made(id.ticks + 1, 0);
     }
-    (last, Answer::Exhausted { until: (id.ticks + 1).saturating_sub(lent).max(now + 1) })
+    (last, Answer::Exhausted { until: (id.ticks + 1).saturating_sub(borrow_max).max(now + 1) })
 }
 
 #[cfg(test)]

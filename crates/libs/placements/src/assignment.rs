@@ -1,25 +1,25 @@
-//! Who owns each key of a set, and who of them moved.
+//! The owner of each key of a set, and which keys moved.
 
 use std::sync::Arc;
 
 use super::members::{Change, Members, NodeId};
 use super::placement::Placement;
 
-/// The owner of every key of a set, by the key's index. Clones share the list, so that a checkpoint
-/// costs nothing and the list before a change stays at hand beside the one after it.
+/// The owner of every key of a set, by the key's index. Clones share the list, so a checkpoint is cheap, and the lists
+/// before and after a change can both be kept.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Assignment {
     owners: Arc<[NodeId]>,
 }
 
-/// A key that changed hands.
+/// A key that moved to another shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Move {
     /// The key's index.
     pub key: u32,
-    /// Who owned it.
+    /// The previous owner.
     pub from: NodeId,
-    /// Who owns it now.
+    /// The new owner.
     pub to: NodeId,
 }
 
@@ -32,14 +32,14 @@ impl Move {
 }
 
 impl Assignment {
-    /// Looks every key up. `keys` are digests that the same placement took.
+    /// Looks up every key. `keys` are digests computed by the same placement.
     #[must_use]
     pub fn of(placement: &(impl Placement + ?Sized), keys: &[u64]) -> Self {
         Self { owners: placement.locate_all(keys).into() }
     }
 
-    /// The owners after the placement took over `change`, with no more lookups than it needs: equal
-    /// to a new [`Assignment::of`], provided that `self` was right before the change.
+    /// The owners after the placement applied `change`, with as few lookups as possible. The result equals a new
+    /// [`Assignment::of`], provided that `self` was right before the change.
     #[must_use]
     pub fn after(
         &self,
@@ -56,7 +56,7 @@ impl Assignment {
         &self.owners
     }
 
-    /// The keys that changed hands from here to `after`, in their order.
+    /// The keys whose owner differs in `after`, in key order.
     pub fn moves<'a>(&'a self, after: &'a Self) -> impl Iterator<Item = Move> + 'a {
         let pairs = (0..).zip(self.owners.iter().zip(&*after.owners));
         pairs.filter(|(_, (from, to))| from != to).map(|(key, (&from, &to))| Move { key, from, to })

@@ -15,18 +15,18 @@ use super::members::{NodeId, PlacementError, Shard};
 /// The most points on one circle: 64 MiB of them.
 pub const POINTS_MAX: u64 = 1 << 23;
 
-/// A place on the circle.
+/// A point on the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
-    /// Where it stands, clockwise from 0.
+    /// Its position, clockwise from 0.
     pub position: u32,
-    /// Who owns the arc that ends here.
+    /// The owner of the arc that ends here.
     pub owner: NodeId,
 }
 
 impl Point {
-    /// A shard's points: the first `count` numbers of the stream that the digest of its name
-    /// starts, so that more weight keeps the points there were and adds to them.
+    /// A shard's points: the first `count` numbers of a stream that is seeded with the digest of its name. A greater
+    /// weight therefore keeps the existing points and adds new ones.
     pub fn of(shard: &Shard, count: u64) -> impl Iterator<Item = Self> + use<> {
         Self::salted(shard, count, 0)
     }
@@ -41,9 +41,9 @@ impl Point {
         (0..count).map(move |n| Self { position: hash::position(hash::nth(seed, n)), owner })
     }
 
-    /// Points go by position. Where two coincide the younger shard (greater id) comes first and so
-    /// owns the arc, as in spymemcached, where it replaces the older in the map. That order does not
-    /// depend on who else is on the circle, so an addition still moves keys to the added alone.
+    /// The sort key: points are ordered by position. If two coincide, the newer shard (greater id) comes first and owns
+    /// the arc, as in spymemcached, where it replaces the older one in the map. That order does not depend on the other
+    /// shards, so an addition still moves keys only to the added shard.
     fn rank(self) -> u64 {
         u64::from(self.position) << 32 | u64::from(!self.owner)
     }
@@ -54,7 +54,7 @@ impl Point {
     }
 }
 
-/// Puts points in the order of their ranks, which say all there is about them.
+/// Sorts points by rank. A rank encodes the whole point, so it is enough to sort the ranks.
 fn sort(points: &mut [Point]) {
     let mut ranks = points.iter().map(|point| point.rank()).collect::<Vec<_>>();
     order::numbers(&mut ranks);
@@ -67,7 +67,7 @@ pub struct Continuum {
     /// Sorted by [`Point::rank`]; a copy of the first point stands at the end, at the last
     /// position, so that a search past the last point wraps without a test.
     points: Vec<Point>,
-    /// For each prefix the index of the first point at or behind it.
+    /// For each prefix, the index of the first point at or after it.
     starts: Vec<u32>,
     /// How far a position is shifted right to get its prefix.
     shift: u32,
@@ -90,13 +90,12 @@ impl Continuum {
         Ok(continuum)
     }
 
-    /// Adds points and takes out those of the `removed` shards (in ascending order), in place: one
-    /// pass over the sorted points instead of sorting them again. The strategies see to it
-    /// beforehand that points are left and that they are not too many.
+    /// Adds points and removes those of the `removed` shards (in ascending order), in place. It makes one pass over the
+    /// sorted points instead of sorting them again. The caller ensures that some points remain, and not too many.
     pub(super) fn change(&mut self, mut added: Vec<Point>, removed: &[NodeId]) {
         self.points.pop();
         if let Some(&last) = removed.last() {
-            // Everybody behind the last removed shard shares the last entry, which spares a branch.
+            // All ids above the last removed one share the last entry, which saves a branch.
             let mut gone = vec![false; last as usize + 2];
             removed.iter().for_each(|&id| gone[id as usize] = true);
             self.points.retain(|point| !gone[point.owner.min(last + 1) as usize]);
@@ -108,8 +107,8 @@ impl Continuum {
         self.index();
     }
 
-    /// Merges sorted points into the sorted points, from the last place to the first, so that
-    /// nothing is overwritten before it has moved.
+    /// Merges sorted points into the existing ones, from back to front, so that nothing is overwritten before it has
+    /// moved.
     fn merge(&mut self, added: &[Point]) {
         let mut left = self.points.len();
         self.points.reserve_exact(added.len() + 1);
@@ -123,7 +122,7 @@ impl Continuum {
         }
     }
 
-    /// Counts the points of each prefix, sums the counts up, and closes the circle.
+    /// Builds the prefix index from the number of points per prefix, and appends the sentinel point.
     fn index(&mut self) {
         // Between one and two points a prefix, on average.
         let bits = self.points.len().ilog2().max(1);
@@ -154,14 +153,14 @@ impl Continuum {
         (size_of_val(&*self.points) + size_of_val(&*self.starts)) as u64
     }
 
-    /// Who owns `position`: the owner of the first point at or clockwise after it.
+    /// The owner of `position`: that of the first point at or clockwise after it.
     #[inline]
     #[must_use]
     pub fn owner(&self, position: u32) -> NodeId {
         self.points[self.search(position)].owner
     }
 
-    /// The first point at or clockwise after `position`; past the last one that is the first.
+    /// The first point at or clockwise after `position`. After the last point it wraps to the first.
     #[inline]
     #[must_use]
     pub fn successor(&self, position: u32) -> Point {
@@ -176,10 +175,10 @@ impl Continuum {
         points[start..].iter().chain(&points[..start]).map(|point| point.owner)
     }
 
-    /// The index of the first point at or behind `position`; the end's copy stops every search.
+    /// The index of the first point at or after `position`. The sentinel at the end stops every search.
     ///
-    /// Most searches end within two steps. These are taken without a branch, since whether they are
-    /// needed is a coin toss that no processor predicts.
+    /// Most searches end within two steps. These two are branchless, because the processor cannot predict whether they
+    /// are needed.
     #[inline]
     fn search(&self, position: u32) -> usize {
         let mut index = self.starts[(position >> self.shift) as usize] as usize;

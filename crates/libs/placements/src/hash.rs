@@ -31,7 +31,7 @@ pub fn nth(seed: u64, n: u64) -> u64 {
     mix(seed.wrapping_add(GOLDEN.wrapping_mul(n.wrapping_add(1))))
 }
 
-/// The place of a digest on a circle of 2³² positions: its upper half.
+/// The position of a digest on a circle of 2³² positions: its upper half.
 #[inline]
 #[must_use]
 pub fn position(digest: u64) -> u32 {

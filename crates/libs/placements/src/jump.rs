@@ -1,10 +1,10 @@
 //! Jump consistent hashing (Lamping and Veach, "A Fast, Minimal Memory, Consistent Hash Algorithm",
 //! arXiv 1406.2294, 2014).
 //!
-//! Imagine the shards coming one by one. When the n-th comes, a key jumps to it with probability
-//! 1/n, by a generator that the key seeds. The last jump tells the owner, and the algorithm skips
-//! from jump to jump: about ln N steps, no table at all, and an almost perfect balance. The price:
-//! shards are numbers without names, so only the last may leave, and none may weigh more.
+//! Imagine that the shards join one by one. When the n-th joins, a key jumps to it with probability 1/n, decided by a
+//! random generator that the key seeds. The last jump gives the owner, and the algorithm skips from jump to jump: about
+//! ln N steps, no table, and an almost perfect balance. The price: shards are numbers without names, so only the last
+//! may leave, and there are no weights.
 
 use std::ops::ControlFlow;
 
@@ -48,7 +48,7 @@ impl Placement for Jump {
         self.owner(key)
     }
 
-    /// The owners of the key's digest and of further digests of it, and then everybody.
+    /// The owners of the key's digest and of rehashes of it, and then all shards.
     fn candidates(&self, key: u64, visit: &mut dyn FnMut(NodeId) -> ControlFlow<()>) {
         let retries = (0..RETRIES).map(|n| self.owner(hash::nth(key, n)));
         let all = self.ids.iter().copied();
@@ -69,7 +69,7 @@ impl Placement for Jump {
         Ok(())
     }
 
-    /// A shard that goes is the last, and no key jumps back from those before it.
+    /// Only the last shards can be removed, and that moves no key of the others.
     fn relocate(&self, key: u64, owner: NodeId, change: &Change) -> NodeId {
         if change.spares(owner) { owner } else { self.locate(key) }
     }
@@ -85,7 +85,7 @@ pub fn bucket(key: u64, buckets: u32) -> u32 {
     jumps(key, buckets).last().unwrap_or(0)
 }
 
-/// The buckets to which a key jumps while they come one by one: from 0 to its own.
+/// The buckets to which a key jumps as buckets are added one by one: from 0 to its final bucket.
 #[inline]
 pub fn jumps(mut key: u64, buckets: u32) -> impl Iterator<Item = u32> {
     let mut next = 0_i64;

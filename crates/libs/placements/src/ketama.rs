@@ -8,9 +8,9 @@
 //!
 //! nginx's `hash … consistent` is also called ketama, but hashes with CRC32 and places keys differently.
 //!
-//! With unequal weights every change of members changes W, and with it the points of those who
-//! stay: some keys then move between shards that were not touched. Equal weights do not have this
-//! fault, and [`Ring`](super::ring::Ring) never has it.
+//! With unequal weights, every change of members changes W, and so the points of the remaining servers. Some keys then
+//! move between shards that did not change. Equal weights do not have this fault, and [`Ring`](super::ring::Ring) never
+//! has it.
 
 use std::ops::ControlFlow;
 
@@ -69,7 +69,7 @@ impl Placement for Ketama {
         self.continuum.owner(key as u32)
     }
 
-    /// Clockwise, and after that everybody: a shard of very little weight may have no point.
+    /// Clockwise, and then all shards, because a shard of very little weight may have no point.
     fn candidates(&self, key: u64, visit: &mut dyn FnMut(NodeId) -> ControlFlow<()>) {
         let all = self.members.shards().iter().map(|shard| shard.id);
         let _ = self.continuum.clockwise(key as u32).chain(all).try_for_each(visit);

@@ -12,7 +12,7 @@ pub const KEYS_MAX: u32 = 1_000_000;
 /// A set of keys, each known by its index.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Keys {
-    /// `key-<seed>-<n>` for n from 0: the same keys wherever the seed goes.
+    /// `key-<seed>-<n>` for n from 0. The same seed always gives the same keys.
     Generated {
         /// Tells one set from another.
         seed: u64,
@@ -69,7 +69,7 @@ impl Keys {
         digests
     }
 
-    /// Names the set: equal sets have equal fingerprints, and others, but for chance, do not.
+    /// Identifies the set: equal sets have equal fingerprints, and different sets almost never do.
     #[must_use]
     pub fn fingerprint(&self) -> u64 {
         match self {

@@ -1,11 +1,10 @@
 //! Maglev hashing (Eisenbud et al., "Maglev: A Fast and Reliable Software Network Load Balancer",
 //! NSDI 2016, section 3.4).
 //!
-//! A table with a prime number of slots is dealt out: every shard has its own permutation of the
-//! slots, and in turn takes the next one of it that is still free. A lookup is then one read, and
-//! the shares are as equal as the table allows. The price: a change of members fills the table
-//! again, and besides the keys that must move a few others do, the fewer the larger the table. The
-//! paper asks for at least a hundred slots a shard, which keeps the shares within one per cent.
+//! The lookup table has a prime number of slots. Every shard has its own permutation of the slots, and the shards take
+//! turns to claim their next free slot. A lookup is then one read, and the shares are as equal as the table allows. The
+//! price: a change of members refills the table, and a few more keys move than necessary. A larger table moves fewer.
+//! The paper asks for at least a hundred slots per shard, which keeps the shares within one per cent.
 
 use std::ops::ControlFlow;
 
@@ -19,7 +18,7 @@ pub const TABLE_DEFAULT: u32 = 65_537;
 /// The largest table, a prime: 32 MiB of slots.
 pub const TABLE_MAX: u32 = 8_388_593;
 
-/// Marks a slot that nobody has taken yet.
+/// Marks a slot that no shard has claimed yet.
 const FREE: u32 = u32::MAX;
 
 /// Maglev hashing. A shard of weight w takes w slots in its turn.
@@ -30,11 +29,11 @@ pub struct Maglev {
 }
 
 impl Maglev {
-    /// Deals out a table of `table` slots, a prime from 2 to [`TABLE_MAX`].
+    /// Populates a table of `table` slots, a prime from 2 to [`TABLE_MAX`].
     ///
     /// # Errors
-    /// [`PlacementError::Setting`], [`PlacementError::TableNotPrime`], or [`PlacementError::TableTooSmall`] if there is not
-    /// one slot for each unit of weight.
+    /// [`PlacementError::Setting`], [`PlacementError::TableNotPrime`], or [`PlacementError::TableTooSmall`] if there is
+    /// not one slot for each unit of weight.
     pub fn new(members: Members, table: u32) -> Result<Self, PlacementError> {
         if !(2..=TABLE_MAX).contains(&table) {
             let (min, max) = (2, TABLE_MAX);
@@ -47,15 +46,16 @@ impl Maglev {
         if members.weight() > u64::from(table) {
             return Err(PlacementError::TableTooSmall { table, weight: members.weight() });
         }
-        let turns = members.shards().iter().map(|shard| Turn::of(shard, table)).collect::<Vec<_>>();
-        let mut slots = deal(turns, table);
+        let permutations =
+            members.shards().iter().map(|shard| Permutation::of(shard, table)).collect::<Vec<_>>();
+        let mut slots = populate(permutations, table);
         for slot in &mut slots {
             *slot = members.shards()[*slot as usize].id;
         }
         Ok(Self { members, slots })
     }
 
-    /// Who owns each slot of the table.
+    /// The owner of each slot of the table.
     #[must_use]
     pub fn slots(&self) -> &[NodeId] {
         &self.slots
@@ -92,13 +92,13 @@ impl Placement for Maglev {
 
 /// One shard's walk through the table: its permutation is `next`, `next + skip`, … modulo the size.
 #[derive(Clone, Copy, Debug)]
-struct Turn {
+struct Permutation {
     next: u32,
     skip: u32,
     weight: u32,
 }
 
-impl Turn {
+impl Permutation {
     fn of(shard: &Shard, table: u32) -> Self {
         let name = hash::digest(shard.name.as_bytes());
         Self {
@@ -117,16 +117,16 @@ impl Turn {
     }
 }
 
-/// Lets the shards take slots in turn, and says which of them (by index) has each slot.
-fn deal(mut turns: Vec<Turn>, table: u32) -> Vec<u32> {
+/// Lets the shards claim slots in turn. Returns the index of each slot's shard.
+fn populate(mut permutations: Vec<Permutation>, table: u32) -> Vec<u32> {
     let mut slots = vec![FREE; table as usize];
     let mut free = table;
     loop {
-        for (index, turn) in (0..).zip(&mut turns) {
-            for _ in 0..turn.weight {
-                let mut slot = turn.advance(table);
+        for (index, permutation) in (0..).zip(&mut permutations) {
+            for _ in 0..permutation.weight {
+                let mut slot = permutation.advance(table);
                 while slots[slot] != FREE {
-                    slot = turn.advance(table);
+                    slot = permutation.advance(table);
                 }
                 slots[slot] = index;
                 free -= 1;
@@ -154,10 +154,10 @@ mod tests {
     /// and 3 4 5 6 0 1 2, before and after backend 1 is removed.
     #[test]
     fn deals_the_papers_table() {
-        let turn = |next, skip| Turn { next, skip, weight: 1 };
-        let before = deal(vec![turn(3, 4), turn(0, 2), turn(3, 1)], 7);
+        let permutation = |next, skip| Permutation { next, skip, weight: 1 };
+        let before = populate(vec![permutation(3, 4), permutation(0, 2), permutation(3, 1)], 7);
         assert_eq!(before, [1, 0, 1, 0, 2, 2, 0]);
-        let after = deal(vec![turn(3, 4), turn(3, 1)], 7);
+        let after = populate(vec![permutation(3, 4), permutation(3, 1)], 7);
         let after = after.into_iter().map(|index| [0, 2][index as usize]).collect::<Vec<_>>();
         assert_eq!(after, [0, 0, 0, 0, 2, 2, 2]);
     }

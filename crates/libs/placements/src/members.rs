@@ -6,7 +6,7 @@ use std::sync::Arc;
 use kernel::order;
 use thiserror::Error;
 
-/// Names a shard for as long as it lives; a later shard has a greater id.
+/// Identifies a shard. A newer shard has a greater id.
 pub type NodeId = u32;
 
 /// The most shards that a cluster may have.
@@ -23,12 +23,12 @@ pub const WEIGHT_MAX: u32 = 100;
 pub struct Shard {
     /// Its identity within a run.
     pub id: NodeId,
-    /// What is hashed to place it (for ketama `host:port`), so that a shard that leaves and comes
-    /// back stands where it stood.
+    /// The name that is hashed to place the shard (for ketama `host:port`). A shard that leaves and rejoins therefore
+    /// gets the same points.
     pub name: Arc<str>,
     /// How many times the share of a shard of weight 1 it takes: 1 to [`WEIGHT_MAX`].
     pub weight: u32,
-    /// What it fails together with: a room, a building, a provider.
+    /// Its failure domain: a room, a building, a provider.
     pub zone: u32,
 }
 
@@ -70,7 +70,7 @@ pub enum PlacementError {
         /// The id that came twice.
         id: NodeId,
     },
-    /// Two shards with one name would stand on the same points.
+    /// Two shards with the same name would have the same points.
     #[error("a shard named \"{name}\" is in the cluster already: give each shard its own name")]
     NameTaken {
         /// The name that came twice.
@@ -166,8 +166,8 @@ impl Members {
     /// Checks a list of shards.
     ///
     /// # Errors
-    /// [`PlacementError::Empty`], [`PlacementError::TooManyShards`], [`PlacementError::IdTooLarge`], [`PlacementError::IdTaken`],
-    /// [`PlacementError::NameTaken`] or [`PlacementError::Weight`].
+    /// [`PlacementError::Empty`], [`PlacementError::TooManyShards`], [`PlacementError::IdTooLarge`],
+    /// [`PlacementError::IdTaken`], [`PlacementError::NameTaken`] or [`PlacementError::Weight`].
     pub fn new(shards: Vec<Shard>) -> Result<Self, PlacementError> {
         if shards.is_empty() {
             return Err(PlacementError::Empty);
@@ -215,7 +215,7 @@ impl Members {
     /// # Errors
     /// [`PlacementError::Unknown`] if one of them is not here, [`PlacementError::Empty`] if none would be left.
     pub fn without(&self, ids: &[NodeId]) -> Result<Change, PlacementError> {
-        // Put in one by one: collecting would bring a sort along.
+        // Inserted one by one, because `collect` would link a sort into the binary.
         let mut gone = BTreeSet::new();
         gone.extend(ids);
         if let Some(&id) = gone.iter().find(|&&id| self.get(id).is_none()) {
@@ -260,7 +260,7 @@ impl Members {
         self.shards.len() as u32
     }
 
-    /// How many distinct zones they stand in: at least 1.
+    /// The number of distinct zones: at least 1.
     #[must_use]
     pub fn zones(&self) -> u32 {
         self.zones
@@ -278,7 +278,7 @@ impl Members {
         self.index(id).map(|index| &self.shards[index])
     }
 
-    /// Where the shard with this id stands in [`Members::shards`].
+    /// The index of the shard with this id in [`Members::shards`].
     #[must_use]
     pub fn index(&self, id: NodeId) -> Option<usize> {
         self.shards.binary_search_by_key(&id, |shard| shard.id).ok()
@@ -296,9 +296,8 @@ impl Members {
         self.shards[self.shards.len() - 1].id
     }
 
-    /// The least share of the keys that must move from these members to those `after`, as numerator
-    /// and denominator: what all shards gain together. It is k/N when k of N equal shards go, and
-    /// k/(N+k) when k come.
+    /// The least share of the keys that must move from these members to those `after`, as numerator and denominator:
+    /// the sum of what the shards gain. It is k/N when k of N equal shards leave, and k/(N+k) when k join.
     #[must_use]
     pub fn expected_moved(&self, after: &Self) -> (u64, u64) {
         let (total_before, total_after) = (self.weight(), after.weight());
@@ -342,13 +341,13 @@ impl Change {
         &self.members
     }
 
-    /// The shards that came, and those whose weight changed, by ascending id.
+    /// The shards that joined or changed their weight, by ascending id.
     #[must_use]
     pub fn added(&self) -> &[NodeId] {
         &self.added
     }
 
-    /// The shards that went, and those whose weight changed, by ascending id.
+    /// The shards that left or changed their weight, by ascending id.
     #[must_use]
     pub fn removed(&self) -> &[NodeId] {
         &self.removed
@@ -359,20 +358,20 @@ impl Change {
         self.added.iter().filter_map(|&id| self.members.get(id))
     }
 
-    /// Whether the shard went or its weight changed, so that keys may leave it.
+    /// Whether the shard left or its weight changed, so that keys may move off it.
     #[must_use]
     pub fn removes(&self, id: NodeId) -> bool {
         self.removed.binary_search(&id).is_ok()
     }
 
-    /// Whether shards went, none came, and the owner is not one of those that went: then no key of
-    /// it moves under a consistent strategy, and none needs a new look.
+    /// Whether the change only removes shards, and not `owner`. A consistent strategy then moves none of its keys, so
+    /// they need no new lookup.
     #[must_use]
     pub fn spares(&self, owner: NodeId) -> bool {
         self.added.is_empty() && !self.removes(owner)
     }
 
-    /// Whether the shard came or its weight changed, so that keys may move to it.
+    /// Whether the shard joined or its weight changed, so that keys may move to it.
     #[must_use]
     pub fn adds(&self, id: NodeId) -> bool {
         self.added.binary_search(&id).is_ok()

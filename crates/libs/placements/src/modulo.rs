@@ -1,4 +1,4 @@
-//! Modulo: a key's digest, divided by the number of shards, leaves the shard's number.
+//! Modulo hashing: a key's shard is its digest modulo the number of shards.
 //!
 //! Perfectly plain and perfectly even, and the reason why the other strategies exist: when N shards
 //! become N + 1, only one key in N + 1 stays where it was.

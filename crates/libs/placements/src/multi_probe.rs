@@ -1,9 +1,8 @@
 //! Multi-probe consistent hashing (Appleton and O'Reilly, arXiv 1505.00062, 2015).
 //!
-//! A ring on which every shard stands once and every key looks several times: it is hashed to k
-//! positions, and the one that lies closest before a point decides. Long arcs thus lose most of
-//! their catch, and with 1 + 1/ε probes the fullest shard has about 1 + ε times the mean, with the
-//! memory of a single point a shard. The price is k lookups a key.
+//! Every shard has one point on the ring, and every key is hashed to k positions, its probes. The probe that is closest
+//! before a point decides the owner. Long arcs thus lose most of their advantage: with 1 + 1/ε probes the fullest shard
+//! has about 1 + ε times the mean, with the memory of one point per shard. The price is k lookups per key.
 
 use std::ops::ControlFlow;
 
@@ -18,7 +17,7 @@ pub const PROBES_DEFAULT: u32 = 21;
 /// The most probes a key.
 pub const PROBES_MAX: u32 = 1_000;
 
-/// Multi-probe hashing. A shard of weight w stands at w points.
+/// Multi-probe hashing. A shard of weight w has w points.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MultiProbe {
     members: Members,
@@ -50,20 +49,20 @@ impl MultiProbe {
         &self.continuum
     }
 
-    /// Where a key's probes stand on the circle, in the order in which they are tried.
+    /// The positions of a key's probes, in the order in which they are tried.
     pub fn positions(&self, key: u64) -> impl Iterator<Item = u32> + use<> {
         (0..u64::from(self.probes)).map(move |n| hash::position(hash::nth(key, n)))
     }
 
-    /// The point that is closest behind any of the key's probes; the first probe wins a draw.
+    /// The point that is closest after any of the key's probes. The first probe wins a tie.
     fn closest(&self, key: u64) -> Point {
-        let reach = |position| {
+        let probe = |position| {
             let point = self.continuum.successor(position);
             (point.position.wrapping_sub(position), point)
         };
-        let mut best = reach(hash::position(hash::nth(key, 0)));
+        let mut best = probe(hash::position(hash::nth(key, 0)));
         for position in self.positions(key).skip(1) {
-            let found = reach(position);
+            let found = probe(position);
             if found.0 < best.0 {
                 best = found;
             }
@@ -93,14 +92,13 @@ impl Placement for MultiProbe {
         Ok(())
     }
 
-    /// Without new points no probe comes closer to another shard than it was, so only the keys of
-    /// removed shards need a new look.
+    /// Without new points, no probe gets closer to another shard. So only the keys of removed shards need a new lookup.
     fn relocate(&self, key: u64, owner: NodeId, change: &Change) -> NodeId {
         if change.spares(owner) { owner } else { self.locate(key) }
     }
 
-    /// As [`Placement::relocate`]; and a key can move to an added shard only if one of its probes
-    /// falls into an arc that ends at a point of that shard, so the others need no new look either.
+    /// As [`Placement::relocate`]. A key can move to an added shard only if one of its probes falls into an arc that
+    /// ends at a point of that shard, so the other keys need no new lookup either.
     fn relocate_all(&self, keys: &[u64], owners: &[NodeId], change: &Change) -> Vec<NodeId> {
         let arcs = Arcs::of(self.continuum.points(), change);
         let relocate = |(&key, &owner)| {
@@ -112,7 +110,7 @@ impl Placement for MultiProbe {
     }
 }
 
-/// Parts of the circle, 2¹⁶ positions wide, that touch an arc of an added shard: a bit for each.
+/// A bitmap of the circle in parts of 2¹⁶ positions. A bit is set if its part overlaps an arc of an added shard.
 struct Arcs([u64; 1_024]);
 
 impl Arcs {
@@ -123,8 +121,8 @@ impl Arcs {
             if change.adds(point.owner) {
                 let mut part = (from >> 16) as u16;
                 let last = (point.position >> 16) as u16;
-                // An arc that does not end behind its beginning goes over the top of the circle. Of
-                // two points at one position that marks more than it must, which only costs time.
+                // An arc that does not end after its start wraps around. For two points at one position this marks more
+                // than necessary, which only costs time.
                 if from >= point.position {
                     (part..=u16::MAX).for_each(|part| arcs.mark(part));
                     part = 0;

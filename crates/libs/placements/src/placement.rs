@@ -5,31 +5,31 @@ use std::ops::ControlFlow;
 use super::hash;
 use super::members::{Change, Members, NodeId, PlacementError, Shard};
 
-/// Places keys on the shards of a cluster. A placement is a pure function of its members and its
-/// settings: how it came to them leaves no trace.
+/// Places keys on the shards of a cluster. A placement is a pure function of its members and its settings: the order of
+/// earlier changes does not matter.
 ///
 /// A key is looked up by its 64-bit digest ([`Placement::digest`]), which is taken once per key.
 pub trait Placement {
-    /// The shards as they are.
+    /// The current shards.
     fn members(&self) -> &Members;
 
     /// The owner of the key with this digest. There always is one: a cluster is never empty.
     fn locate(&self, key: u64) -> NodeId;
 
-    /// Visits shards in the order in which this key prefers them, the owner first, until told to
-    /// stop. A shard may come again; every shard comes at least once if the visit runs to its end.
+    /// Visits shards in the key's order of preference, the owner first, until `visit` breaks. A shard may repeat. Every
+    /// shard is visited at least once if `visit` never breaks.
     fn candidates(&self, key: u64, visit: &mut dyn FnMut(NodeId) -> ControlFlow<()>);
 
-    /// Takes over a change that was made from [`Placement::members`] as they are.
+    /// Applies a change that was made from the current [`Placement::members`].
     ///
     /// # Errors
-    /// A [`PlacementError`] says what this strategy has against it; then nothing changed.
+    /// If this strategy does not support the change. Nothing is changed then.
     fn apply(&mut self, change: &Change) -> Result<(), PlacementError>;
 
     /// Adds shards, all or none.
     ///
     /// # Errors
-    /// A [`PlacementError`] says what stands against it.
+    /// If the new members are invalid, or this strategy does not support them.
     fn add(&mut self, shards: &[Shard]) -> Result<Change, PlacementError> {
         let change = self.members().with(shards)?;
         self.apply(&change)?;
@@ -39,7 +39,7 @@ pub trait Placement {
     /// Removes shards, all or none.
     ///
     /// # Errors
-    /// A [`PlacementError`] says what stands against it: jump removes only the last.
+    /// If a shard is unknown or none would be left. Jump removes only its last shards.
     fn remove(&mut self, ids: &[NodeId]) -> Result<Change, PlacementError> {
         let change = self.members().without(ids)?;
         self.apply(&change)?;
@@ -49,7 +49,7 @@ pub trait Placement {
     /// Gives shards other weights, all or none.
     ///
     /// # Errors
-    /// A [`PlacementError`] says what stands against it: modulo and jump know no weights.
+    /// If a shard is unknown or a weight is out of range. Modulo and jump support no weights.
     fn reweight(&mut self, weights: &[(NodeId, u32)]) -> Result<Change, PlacementError> {
         let change = self.members().reweighted(weights)?;
         self.apply(&change)?;
@@ -61,9 +61,8 @@ pub trait Placement {
         hash::digest(key)
     }
 
-    /// The owner after [`Placement::apply`] took over `change`, given who owned the key before. The
-    /// answer equals [`Placement::locate`]; a strategy with a slow lookup finds it sooner by what it
-    /// knows of the change.
+    /// The owner after [`Placement::apply`] applied `change`, given the previous owner. The result equals
+    /// [`Placement::locate`]. A strategy with a slow lookup uses the change to find it faster.
     #[inline]
     fn relocate(&self, key: u64, owner: NodeId, change: &Change) -> NodeId {
         let _ = (owner, change);
@@ -95,7 +94,7 @@ pub trait Placement {
         if wanted == 0 {
             return;
         }
-        // `out` holds the chosen shards and behind them those passed over for their zone.
+        // `out` holds the chosen shards, followed by those that were skipped because of their zone.
         let mut chosen = 0;
         self.candidates(key, &mut |id| {
             if !out.contains(&id) {

@@ -1,9 +1,9 @@
 //! Rendezvous hashing, or highest random weight (Thaler and Ravishankar, "Using Name-Based Mappings
 //! to Increase Hit Rates", IEEE/ACM Transactions on Networking 6(1), 1998).
 //!
-//! Every shard draws a score for the key, and the highest score owns it. No ring, no points: the
-//! load is as even as chance, a shard that leaves hands each key to the second highest, and the
-//! scores in order are the preference list. The price is a look at every shard for every key.
+//! Every shard draws a score for the key, and the highest score owns it. There is no ring. The load is as even as a
+//! random choice, each key of a removed shard goes to its second highest, and the scores in order are the preference
+//! list. The price is that every lookup scores every shard.
 //!
 //! A shard of weight w draws w times and keeps its best. The best of w uniform numbers is
 //! distributed as u^(1/w), which is the key of Efraimidis and Spirakis ("Weighted random sampling
@@ -48,15 +48,15 @@ impl Rendezvous {
         &self.seeds[self.starts[index] as usize..self.starts[index + 1] as usize]
     }
 
-    /// The best draw for a key of the shard at this index of [`Members::shards`]. Should two shards
-    /// draw alike, the older has it.
+    /// The score for a key of the shard at this index of [`Members::shards`]: its best draw. The older shard wins a
+    /// tie.
     pub fn score(&self, key: u64, index: usize) -> (u64, Reverse<NodeId>) {
         let draws = self.seeds_of(index).iter().map(|&seed| draw(key, seed));
         (draws.max().unwrap_or(0), Reverse(self.members.shards()[index].id))
     }
 
-    /// The owner of a key whose owner before, at `index`, stayed as it was. Scores do not depend on
-    /// who else is there, so it has only to face the shards that came, its `rivals`.
+    /// The owner of a key whose previous owner, at `index`, is unchanged. Scores do not depend on the other shards, so
+    /// that owner competes only with the added shards, its `rivals`.
     fn best(&self, key: u64, index: usize, rivals: &[Candidate]) -> NodeId {
         let draws = rivals.iter().map(|&(seed, id)| (draw(key, seed), id));
         let (_, Reverse(id)) = draws.fold(self.score(key, index), Ord::max);

@@ -1,9 +1,8 @@
 //! A ring with virtual nodes (Karger et al., "Consistent Hashing and Random Trees", STOC 1997).
 //!
-//! Every shard stands on the circle at as many points as it has virtual nodes, times its weight; a
-//! key belongs to the first point clockwise. When a shard leaves, only its arcs change hands, and
-//! each goes to another neighbour. More virtual nodes spread the load better and cost memory: with
-//! v of them its standard deviation is about 1/√v of the mean.
+//! Every shard has as many points on the circle as it has virtual nodes, times its weight. A key belongs to the first
+//! point clockwise. When a shard leaves, only its arcs move, each to the next point's shard. More virtual nodes spread
+//! the load better and cost memory: with v of them, the standard deviation of the load is about 1/√v of the mean.
 
 use std::ops::ControlFlow;
 
@@ -25,7 +24,7 @@ pub struct Ring {
 }
 
 impl Ring {
-    /// A ring on which a shard of weight 1 stands at `virtual_nodes` points.
+    /// A ring on which a shard of weight 1 has `virtual_nodes` points.
     ///
     /// # Errors
     /// [`PlacementError::Setting`] unless there are 1 to [`VIRTUAL_NODES_MAX`] virtual nodes,
@@ -34,7 +33,7 @@ impl Ring {
         Self::salted(members, virtual_nodes, 0)
     }
 
-    /// The same shards at other points, for each salt.
+    /// As [`Ring::new`], but each salt gives the shards different points.
     pub fn salted(members: Members, virtual_nodes: u32, salt: u64) -> Result<Self, PlacementError> {
         if !(1..=VIRTUAL_NODES_MAX).contains(&virtual_nodes) {
             return Err(PlacementError::Setting {
@@ -55,7 +54,7 @@ impl Ring {
         &self.continuum
     }
 
-    /// The same ring, on which a member has this point in the place of its own.
+    /// The same ring, with all points of this point's owner replaced by this one.
     #[doc(hidden)]
     #[must_use]
     pub fn with_point(mut self, point: Point) -> Self {

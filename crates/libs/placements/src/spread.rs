@@ -13,9 +13,9 @@ pub struct Spread {
     pub min: u32,
     /// Keys of the fullest shard.
     pub max: u32,
-    /// Keys a shard.
+    /// Keys per shard.
     pub mean: f64,
-    /// Standard deviation of the keys a shard, in keys, over all shards (not a sample of them).
+    /// Standard deviation of the keys per shard, over all shards (not a sample of them).
     pub standard_deviation: f64,
     /// The greatest ratio to the fair share; 1 without keys.
     pub peak_to_mean: f64,
@@ -26,7 +26,7 @@ pub struct Spread {
 }
 
 impl Spread {
-    /// The spread of `counts`, keys a shard in the order of [`Members::shards`].
+    /// The spread of `counts`, the keys per shard in the order of [`Members::shards`].
     ///
     /// # Panics
     /// If there is not one count for each shard.
@@ -50,8 +50,8 @@ impl Spread {
     }
 }
 
-/// How each shard's keys compare with its fair share, in the order of [`Members::shards`]; 1 for
-/// everybody if there are no keys.
+/// The ratio of each shard's keys to its fair share, in the order of [`Members::shards`]. All are 1 if there are no
+/// keys.
 #[must_use]
 pub fn ratios(counts: &[u32], members: &Members) -> Vec<f64> {
     let keys = counts.iter().copied().map(u64::from).sum::<u64>();

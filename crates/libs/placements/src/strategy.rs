@@ -104,12 +104,12 @@ impl FromStr for Kind {
     }
 }
 
-/// What the strategies can be told; each reads its own.
+/// The settings of all strategies. Each strategy reads only its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Settings {
     /// Points of a shard of weight 1 on the [`Ring`].
     pub virtual_nodes: u32,
-    /// Lookups a key in [`MultiProbe`].
+    /// Probes per key in [`MultiProbe`].
     pub probes: u32,
     /// Slots of [`Maglev`]'s table, a prime.
     pub table: u32,

@@ -1,9 +1,9 @@
-//! A bounded blocking queue for native threads: what the lab models, for real.
+//! A bounded blocking queue for native threads: the real implementation of what the lab models.
 //!
-//! [`BlockingQueue`] holds at most `capacity` items. [`put`](BlockingQueue::put) waits while it is
-//! full, [`get`](BlockingQueue::get) while it is empty; both also come as a try and with a
-//! time-out. After [`close`](BlockingQueue::close) a put fails and gives its item back, and a get
-//! drains what is left and then says that there is no more.
+//! [`BlockingQueue`] holds at most `capacity` items. [`put`](BlockingQueue::put) waits while it is full, and
+//! [`get`](BlockingQueue::get) while it is empty. Both have a non-blocking variant and one with a timeout. After
+//! [`close`](BlockingQueue::close) a put fails and returns its item, and a get drains the remaining items and then
+//! returns `None`.
 //!
 //! **Two locks.** Producers use the entry and consumers the exit. Each has a lock and a buffer of
 //! its own, as in Michael and Scott's two-lock queue (PODC 1996) and Java's `LinkedBlockingQueue`.
@@ -12,32 +12,29 @@
 //! empty takes both locks, always the exit's first; under both, the queue is as simple as under
 //! one.
 //!
-//! **Waiting is a hand-over.** A thread that has to wait joins a line with a slot of its own and
-//! parks. A put finds the longest waiting consumer and fills its slot; a get that makes room moves
-//! the longest waiting producer's item into the queue. The woken thread has nothing left to try, so
-//! no newcomer can overtake it, no wake-up can be lost, and one item wakes one thread, as in Go's
-//! channels (`runtime/chan.go`). A condition variable would wake any thread that the scheduler
-//! likes.
+//! **Direct handoff.** A thread that has to wait joins a wait queue with a slot of its own, and parks. A put fills the
+//! slot of the longest waiting consumer. A get that makes room moves the longest waiting producer's item into the
+//! queue. The woken thread has nothing to retry, so no new thread can overtake it, no wake-up can be lost, and one item
+//! wakes one thread, as in Go's channels (`runtime/chan.go`). With a condition variable, the scheduler would choose
+//! which thread wakes.
 //!
-//! **What holds.** With both locks free: a consumer waits only while the queue is empty, a producer
-//! only while it is full, and no thread once it is closed. Items leave in the order in which they
-//! came in; a waiting producer's item comes in when room is made for it. Threads are woken after
-//! the locks are released.
+//! **Invariants.** While both locks are free, a consumer waits only if the queue is empty, a producer only if it is
+//! full, and no thread once it is closed. Items leave in the order in which they entered. A waiting producer's item
+//! enters when there is room for it. Threads are woken after the locks are released.
 //!
-//! **Waiting is not busy.** Before it parks, a thread looks again a bounded number of times, for
-//! some microseconds (`sync::look_again`); then it sleeps until its turn has come.
+//! **Spin, then park.** A thread spins for a few microseconds at most (`sync::spin_until`). Then it sleeps until it is
+//! served.
 //!
-//! **Panics.** No code of the user's runs under a lock: not an item's `Drop`, not a comparison.
-//! So a thread that panics while it holds items cannot leave the queue half changed, and no
-//! other thread is held up by it. A lock that is marked as poisoned all the same is taken as it is.
+//! **Panics.** No user code runs under a lock, not even an item's `Drop`. So a thread that panics cannot leave the
+//! queue half changed, and blocks no other thread. Lock poisoning is ignored.
 //!
 //! Proved with loom (`cargo xtask test loom`), measured by `benches/queue.rs`.
 
 #![allow(clippy::disallowed_types, reason = "real threads wait in real time")]
 
 use super::sync::{
-    Arc, AtomicBool, AtomicUsize, Mutex, MutexGuard, Ordering, Thread, current, look_again, park,
-    park_timeout,
+    Arc, AtomicBool, AtomicUsize, Mutex, MutexGuard, Ordering, Thread, current, park, park_timeout,
+    spin_until,
 };
 use std::collections::{VecDeque, vec_deque};
 use std::fmt;
@@ -53,12 +50,12 @@ pub struct BlockingQueue<T> {
     entry: Side<Entry<T>>,
 }
 
-/// One end of the queue, on cache lines of its own: what one end writes shall not slow the other.
+/// One end of the queue. It has cache lines of its own, so that the two ends do not suffer from false sharing.
 #[repr(align(128))]
 struct Side<S> {
     state: Mutex<S>,
-    /// How many items have come by here, wrapping; written under this side's lock. Without it, it
-    /// may be behind: the entry then takes the queue for fuller than it is, the exit for emptier.
+    /// How many items have passed this end, wrapping. It is written under this end's lock. Read without that lock, it
+    /// may be stale: the entry then sees the queue as fuller than it is, and the exit as emptier.
     passed: AtomicUsize,
 }
 
@@ -67,10 +64,10 @@ struct Entry<T> {
     /// The later items: those that came since the exit last took the buffer.
     items: VecDeque<T>,
     /// Consumers that wait, the longest first. A put finds them here.
-    takers: VecDeque<Arc<Waiter<T>>>,
-    /// How many items had gone out when the queue last looked full from here. To look at the exit's
-    /// own count for every item would have both ends wait for one cache line.
-    gone_out: usize,
+    consumers: VecDeque<Arc<Waiter<T>>>,
+    /// The exit's count, cached when the queue last seemed full. Reading the exit's own count for every item would make
+    /// both ends contend for one cache line.
+    cached_dequeued: usize,
     is_closed: bool,
 }
 
@@ -79,7 +76,7 @@ struct Exit<T> {
     /// The earlier items.
     items: VecDeque<T>,
     /// Producers that wait with an item, the longest first. A get that makes room finds them here.
-    givers: VecDeque<Arc<Waiter<T>>>,
+    producers: VecDeque<Arc<Waiter<T>>>,
 }
 
 impl<T> BlockingQueue<T> {
@@ -87,11 +84,11 @@ impl<T> BlockingQueue<T> {
     pub fn new(capacity: NonZeroUsize) -> Self {
         let entry = Entry {
             items: VecDeque::new(),
-            takers: VecDeque::new(),
-            gone_out: 0,
+            consumers: VecDeque::new(),
+            cached_dequeued: 0,
             is_closed: false,
         };
-        let exit = Exit { items: VecDeque::new(), givers: VecDeque::new() };
+        let exit = Exit { items: VecDeque::new(), producers: VecDeque::new() };
         Self { capacity: capacity.get(), exit: Side::new(exit), entry: Side::new(entry) }
     }
 
@@ -100,7 +97,7 @@ impl<T> BlockingQueue<T> {
     /// # Errors
     /// When the queue is closed, or is closed meanwhile: the item comes back.
     pub fn put(&self, item: T) -> Result<(), Closed<T>> {
-        self.put_within(item, None).map_err(|refusal| Closed(refusal.into_item()))
+        self.put_within(item, None).map_err(|error| Closed(error.into_item()))
     }
 
     /// Puts an item in, and waits while the queue is full, but at most for the timeout.
@@ -116,8 +113,8 @@ impl<T> BlockingQueue<T> {
     /// # Errors
     /// When the queue is full or closed: the item comes back.
     pub fn try_put(&self, item: T) -> Result<(), PutError<T>> {
-        let taker = self.admit(&mut self.entry.lock(), item)?;
-        wake(taker);
+        let consumer = self.admit(&mut self.entry.lock(), item)?;
+        wake(consumer);
         Ok(())
     }
 
@@ -151,12 +148,12 @@ impl<T> BlockingQueue<T> {
         let mut drained = mem::take(&mut exit.items);
         drained.append(&mut entry.items);
         self.exit.advance(drained.len());
-        let waiting = exit.givers.len().min(self.capacity);
-        let admitted: Vec<_> = exit.givers.drain(..waiting).collect();
-        entry.items.extend(admitted.iter().filter_map(|giver| giver.settle(None)));
+        let waiting = exit.producers.len().min(self.capacity);
+        let admitted: Vec<_> = exit.producers.drain(..waiting).collect();
+        entry.items.extend(admitted.iter().filter_map(|producer| producer.hand_off(None)));
         self.entry.advance(waiting);
         drop((entry, exit));
-        admitted.into_iter().for_each(|giver| wake(Some(giver)));
+        admitted.into_iter().for_each(|producer| wake(Some(producer)));
         drained.into_iter()
     }
 
@@ -172,11 +169,11 @@ impl<T> BlockingQueue<T> {
         let mut exit = self.exit.lock();
         let mut entry = self.entry.lock();
         entry.is_closed = true;
-        let takers = mem::take(&mut entry.takers);
-        let givers = mem::take(&mut exit.givers);
-        takers.iter().chain(&givers).for_each(|waiter| waiter.end());
+        let consumers = mem::take(&mut entry.consumers);
+        let producers = mem::take(&mut exit.producers);
+        consumers.iter().chain(&producers).for_each(|waiter| waiter.end());
         drop((entry, exit));
-        takers.into_iter().chain(givers).for_each(|waiter| wake(Some(waiter)));
+        consumers.into_iter().chain(producers).for_each(|waiter| wake(Some(waiter)));
     }
 
     /// Whether the queue was closed.
@@ -205,7 +202,7 @@ impl<T> BlockingQueue<T> {
     pub fn waiting(&self) -> usize {
         let exit = self.exit.lock();
         let entry = self.entry.lock();
-        exit.givers.len() + entry.takers.len()
+        exit.producers.len() + entry.consumers.len()
     }
 
     fn put_within(&self, item: T, timeout: Option<Duration>) -> Result<(), PutError<T>> {
@@ -213,7 +210,7 @@ impl<T> BlockingQueue<T> {
             Err(PutError::Full(item)) => item,
             done => return done,
         };
-        look_again(self.capacity > 1, || self.count() < self.capacity);
+        spin_until(self.capacity > 1, || self.count() < self.capacity);
         let mut exit = self.exit.lock();
         let mut entry = self.entry.lock();
         let item = match self.admit(&mut entry, item) {
@@ -224,9 +221,9 @@ impl<T> BlockingQueue<T> {
             }
         };
         let waiter = Waiter::new(Some(item));
-        exit.givers.push_back(Arc::clone(&waiter));
+        exit.producers.push_back(Arc::clone(&waiter));
         drop((entry, exit));
-        if waiter.sleep(timeout) || !leave(&mut self.exit.lock().givers, &waiter) {
+        if waiter.sleep(timeout) || !cancel_wait(&mut self.exit.lock().producers, &waiter) {
             let refused = waiter.slot().take();
             return refused.map_or(Ok(()), |item| Err(PutError::Closed(item)));
         }
@@ -239,32 +236,32 @@ impl<T> BlockingQueue<T> {
             Err(GetError::Empty) => {}
             done => return done,
         }
-        look_again(self.capacity > 1, || self.count() > 0);
+        spin_until(self.capacity > 1, || self.count() > 0);
         let waiter = Waiter::new(None);
-        match self.take_or(|entry| entry.takers.push_back(Arc::clone(&waiter))) {
+        match self.take_or(|entry| entry.consumers.push_back(Arc::clone(&waiter))) {
             Err(GetError::Empty) => {}
             done => return done,
         }
-        if waiter.sleep(timeout) || !leave(&mut self.entry.lock().takers, &waiter) {
+        if waiter.sleep(timeout) || !cancel_wait(&mut self.entry.lock().consumers, &waiter) {
             return waiter.slot().take().ok_or(GetError::Closed);
         }
         Err(GetError::Empty)
     }
 
-    /// Lets an item in, or hands it to the consumer that has waited longest, which is then to be
-    /// woken.
+    /// Enqueues an item, or hands it to the longest waiting consumer. Returns that consumer, which the caller must
+    /// wake.
     fn admit(&self, entry: &mut Entry<T>, item: T) -> Result<Option<Arc<Waiter<T>>>, PutError<T>> {
         if entry.is_closed {
             return Err(PutError::Closed(item));
         }
-        if let Some(taker) = entry.takers.pop_front() {
-            taker.settle(Some(item));
-            return Ok(Some(taker));
+        if let Some(consumer) = entry.consumers.pop_front() {
+            consumer.hand_off(Some(item));
+            return Ok(Some(consumer));
         }
-        let come_in = self.entry.passed.load(Ordering::Relaxed);
-        if come_in.wrapping_sub(entry.gone_out) >= self.capacity {
-            entry.gone_out = self.exit.passed.load(Ordering::Relaxed);
-            if come_in.wrapping_sub(entry.gone_out) >= self.capacity {
+        let enqueued = self.entry.passed.load(Ordering::Relaxed);
+        if enqueued.wrapping_sub(entry.cached_dequeued) >= self.capacity {
+            entry.cached_dequeued = self.exit.passed.load(Ordering::Relaxed);
+            if enqueued.wrapping_sub(entry.cached_dequeued) >= self.capacity {
                 return Err(PutError::Full(item));
             }
         }
@@ -273,9 +270,9 @@ impl<T> BlockingQueue<T> {
         Ok(None)
     }
 
-    /// Takes the first item out. Where there is none but may be one later, calls `line_up` while
-    /// nothing can come in.
-    fn take_or(&self, line_up: impl FnOnce(&mut Entry<T>)) -> Result<T, GetError> {
+    /// Dequeues the first item. If the queue is empty but still open, calls `register_waiter` while both locks are
+    /// held.
+    fn take_or(&self, register_waiter: impl FnOnce(&mut Entry<T>)) -> Result<T, GetError> {
         let mut exit = self.exit.lock();
         let item = match exit.items.pop_front() {
             Some(item) => item,
@@ -286,29 +283,29 @@ impl<T> BlockingQueue<T> {
                     Some(item) => item,
                     None if entry.is_closed => return Err(GetError::Closed),
                     None => {
-                        line_up(&mut entry);
+                        register_waiter(&mut entry);
                         return Err(GetError::Empty);
                     }
                 }
             }
         };
-        let giver = exit.givers.pop_front();
-        if let Some(giver) = &giver {
-            // The room is the giver's from the start: under the entry's lock no newcomer sees it.
+        let producer = exit.producers.pop_front();
+        if let Some(producer) = &producer {
+            // The waiting producer gets the free slot. The entry's lock is held, so no other producer sees it.
             let mut entry = self.entry.lock();
-            entry.items.extend(giver.settle(None));
+            entry.items.extend(producer.hand_off(None));
             self.entry.advance(1);
             self.exit.advance(1);
         } else {
             self.exit.advance(1);
         }
         drop(exit);
-        wake(giver);
+        wake(producer);
         Ok(item)
     }
 
-    /// How many items are in the queue: exact under both locks, at most too many under the
-    /// entry's, and without a lock a guess.
+    /// How many items are in the queue. It is exact under both locks, an upper bound under the entry's lock, and an
+    /// estimate without a lock.
     fn count(&self) -> usize {
         let out = self.exit.passed.load(Ordering::Relaxed);
         self.entry.passed.load(Ordering::Relaxed).wrapping_sub(out)
@@ -324,26 +321,26 @@ impl<S> Side<S> {
         self.state.lock().unwrap_or_else(|poisoned| poisoned.into_inner())
     }
 
-    /// Counts items that came by. The caller holds the lock, so no other thread writes.
+    /// Counts items that passed this end. The caller holds the lock, so no other thread writes.
     fn advance(&self, items: usize) {
         let passed = self.passed.load(Ordering::Relaxed);
         self.passed.store(passed.wrapping_add(items), Ordering::Relaxed);
     }
 }
 
-/// A thread that waits in line, and the slot through which it is served.
+/// A thread in a wait queue, and its slot for the handoff.
 struct Waiter<T> {
     thread: Thread,
-    /// The item that a producer brings until it is let in, or that a consumer was given.
+    /// A producer's item until it is enqueued, or the item that was handed to a consumer.
     slot: Mutex<Option<T>>,
-    /// Whether its waiting is over. Set under the lock of the line that it stood in.
-    is_settled: AtomicBool,
+    /// Whether the wait has ended. It is set under the lock of the wait queue.
+    is_done: AtomicBool,
 }
 
 impl<T> Waiter<T> {
     fn new(item: Option<T>) -> Arc<Self> {
-        let (slot, is_settled) = (Mutex::new(item), AtomicBool::new(false));
-        Arc::new(Self { thread: current(), slot, is_settled })
+        let (slot, is_done) = (Mutex::new(item), AtomicBool::new(false));
+        Arc::new(Self { thread: current(), slot, is_done })
     }
 
     fn slot(&self) -> MutexGuard<'_, Option<T>> {
@@ -351,22 +348,22 @@ impl<T> Waiter<T> {
     }
 
     /// Exchanges what is in the slot, and ends the wait.
-    fn settle(&self, given: Option<T>) -> Option<T> {
-        let brought = mem::replace(&mut *self.slot(), given);
+    fn hand_off(&self, item: Option<T>) -> Option<T> {
+        let previous = mem::replace(&mut *self.slot(), item);
         self.end();
-        brought
+        previous
     }
 
     /// Ends the wait with the slot as it is.
     fn end(&self) {
-        self.is_settled.store(true, Ordering::Release);
+        self.is_done.store(true, Ordering::Release);
     }
 
     /// Sleeps until the wait has ended; false when the time ran out first.
     fn sleep(&self, timeout: Option<Duration>) -> bool {
-        // A time-out beyond what the clock can tell is none.
+        // A timeout that overflows the clock counts as no timeout.
         let deadline = timeout.and_then(|timeout| Instant::now().checked_add(timeout));
-        while !self.is_settled.load(Ordering::Acquire) {
+        while !self.is_done.load(Ordering::Acquire) {
             let Some(deadline) = deadline else {
                 park();
                 continue;
@@ -388,11 +385,10 @@ fn wake<T>(waiter: Option<Arc<Waiter<T>>>) {
     }
 }
 
-/// Leaves the line; false when another thread has taken the waiter out of it, and so has ended its
-/// wait.
-fn leave<T>(line: &mut VecDeque<Arc<Waiter<T>>>, waiter: &Arc<Waiter<T>>) -> bool {
-    let place = line.iter().position(|other| Arc::ptr_eq(other, waiter));
-    place.and_then(|place| line.remove(place)).is_some()
+/// Removes a waiter from its wait queue. Returns false if another thread has already removed it and ended its wait.
+fn cancel_wait<T>(waiters: &mut VecDeque<Arc<Waiter<T>>>, waiter: &Arc<Waiter<T>>) -> bool {
+    let index = waiters.iter().position(|other| Arc::ptr_eq(other, waiter));
+    index.and_then(|index| waiters.remove(index)).is_some()
 }
 
 impl<T> fmt::Debug for BlockingQueue<T> {

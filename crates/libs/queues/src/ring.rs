@@ -8,10 +8,10 @@
 //! the cost. A lock-free ring with a number for each slot would take as many of them, and it could
 //! not show who holds the lock and what happens when the holder dies.
 //!
-//! **The locks** are those of Drepper, “Futexes Are Tricky” (2011), with the holder's number in the
-//! word as in Linux's robust futexes. One exchange takes a free lock and says who holds it, and one
-//! releases it where no thread sleeps on it. Everything else that a lock has to say is a flag of
-//! the same word, so the fast path, which expects the word without flags, never asks for them.
+//! **The locks** are those of Drepper, “Futexes Are Tricky” (2011), with the holder's number in the word as in Linux's
+//! robust futexes. One compare-exchange takes a free lock and records its holder, and one releases it if no thread
+//! sleeps on it. All other state of a lock is in flags of the same word. The fast path expects a word without flags, so
+//! it never has to test them.
 //!
 //! **The conditions** are numbers that change with every signal. A thread that has to wait adds
 //! itself to a count, reads the number, tests again, and sleeps only while the number is the same.
@@ -30,29 +30,29 @@ use super::words::{
 };
 use std::cell::Cell;
 
-/// After so long a waiting thread counts a time-out, in milliseconds.
+/// After this many milliseconds, a waiting thread counts a timeout.
 pub const PATIENCE_MS: u32 = 1_000;
 
 /// The queue is closed; the rest of the items was not put.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Closed;
 
-/// The ring as one thread has it.
+/// One thread's handle to the ring.
 pub struct Ring<W> {
     words: W,
     capacity: u32,
     thread: u32,
-    /// The position of the other side when it was last looked at: it may only be further by now.
-    seen: Cell<i32>,
+    /// The cached position of the other end. The real position can only be further ahead.
+    cached_position: Cell<i32>,
 }
 
 impl<W: Words> Ring<W> {
-    /// The ring of so many slots for a thread, by its number. The capacity is a power of two.
+    /// The handle of thread number `thread` to a ring of `capacity` slots. The capacity is a power of two.
     pub fn new(words: W, capacity: u32, thread: u32) -> Ring<W> {
-        Ring { words, capacity, thread, seen: Cell::new(0) }
+        Ring { words, capacity, thread, cached_position: Cell::new(0) }
     }
 
-    /// The words.
+    /// The shared memory.
     pub fn words(&self) -> &W {
         &self.words
     }
@@ -67,7 +67,7 @@ impl<W: Words> Ring<W> {
             let flags = self.lock(ENTRY);
             if flags & CLOSED != 0 {
                 self.unlock(ENTRY);
-                // A consumer may sleep because this thread held the lock while it looked.
+                // A consumer may have gone to sleep because this thread held the lock when it checked.
                 signal(&self.words, NOT_EMPTY, TAKERS, u32::MAX);
                 return Err(Closed);
             }
@@ -93,13 +93,13 @@ impl<W: Words> Ring<W> {
         Ok(())
     }
 
-    /// Takes out as many items as there are, up to the room in `items`, and waits for the first.
-    /// How many; none says that the queue is closed and drained.
+    /// Takes as many items as are available and fit into `items`, and waits for the first. Returns their number. Zero
+    /// means that the queue is closed and drained.
     pub fn get(&self, items: &mut [i32]) -> u32 {
         loop {
             let flags = self.lock(EXIT);
             let head = self.words.load(HEAD);
-            let count = self.stock(head).min(items.len() as u32 / ITEM);
+            let count = self.available(head).min(items.len() as u32 / ITEM);
             self.copy(head, count, |at, from, to| self.words.read(at, &mut items[from..to]));
             if flags & STOPS != 0 {
                 self.stop(State::StoppedInside);
@@ -125,31 +125,31 @@ impl<W: Words> Ring<W> {
         self.words.store(of_thread(self.thread, STATE), state as i32);
     }
 
-    /// Free slots behind a tail. The head is looked at only where that may help.
+    /// The number of free slots after `tail`. The head is reloaded only if the cached one shows none.
     fn room(&self, tail: i32) -> u32 {
         let free = |head: i32| self.capacity as i32 - tail.wrapping_sub(head);
-        if free(self.seen.get()) <= 0 {
-            self.seen.set(self.words.load(HEAD));
+        if free(self.cached_position.get()) <= 0 {
+            self.cached_position.set(self.words.load(HEAD));
         }
-        free(self.seen.get()).max(0) as u32
+        free(self.cached_position.get()).max(0) as u32
     }
 
-    /// Items from a head on. The tail is looked at only where that may help.
-    fn stock(&self, head: i32) -> u32 {
-        if self.seen.get().wrapping_sub(head) <= 0 {
-            self.seen.set(self.words.load(TAIL));
+    /// The number of items from `head` on. The tail is reloaded only if the cached one shows none.
+    fn available(&self, head: i32) -> u32 {
+        if self.cached_position.get().wrapping_sub(head) <= 0 {
+            self.cached_position.set(self.words.load(TAIL));
         }
-        self.seen.get().wrapping_sub(head).max(0) as u32
+        self.cached_position.get().wrapping_sub(head).max(0) as u32
     }
 
-    /// Calls for each run of neighbouring slots: where it is, and which words of the items belong
-    /// there. A ring has two at most.
+    /// Calls `each` for every contiguous run of slots, with its address and its range of words in the items. There are
+    /// two runs if the ring wraps around, and otherwise at most one.
     fn copy(&self, position: i32, count: u32, mut each: impl FnMut(u32, usize, usize)) {
-        let place = position as u32 % self.capacity;
-        let first = count.min(self.capacity - place);
+        let index = position as u32 % self.capacity;
+        let first = count.min(self.capacity - index);
         let (middle, end) = ((first * ITEM) as usize, (count * ITEM) as usize);
         if first > 0 {
-            each(slot(place), 0, middle);
+            each(slot(index), 0, middle);
         }
         if middle < end {
             each(slot(0), middle, end);
@@ -162,18 +162,18 @@ impl<W: Words> Ring<W> {
 
     /// Takes a lock, and returns its flags; [`STOPS`] only where this thread is to stop.
     fn lock(&self, lock: u32) -> i32 {
-        if self.words.exchange(lock, 0, self.holder()) == 0 { 0 } else { self.lock_slowly(lock) }
+        if self.words.exchange(lock, 0, self.holder()) == 0 { 0 } else { self.lock_contended(lock) }
     }
 
-    fn lock_slowly(&self, lock: u32) -> i32 {
-        let (mut looks, mut has_slept) = (0, 0);
+    fn lock_contended(&self, lock: u32) -> i32 {
+        let (mut spins, mut has_slept) = (0, 0);
         loop {
             let word = self.words.load(lock);
             if word & HOLDER == 0 {
                 let stop = if word & STOPS == 0 { 0 } else { self.words.load(STOP) };
-                let is_meant = stop & HOLDER == self.holder();
-                let flag = if is_meant { STOPS } else { 0 };
-                if is_meant && stop & STOP_INSIDE == 0 {
+                let is_target = stop & HOLDER == self.holder();
+                let flag = if is_target { STOPS } else { 0 };
+                if is_target && stop & STOP_INSIDE == 0 {
                     if self.words.exchange(lock, word, word & !STOPS) == word {
                         self.stop(State::Stopped);
                     }
@@ -183,8 +183,8 @@ impl<W: Words> Ring<W> {
                 let taken = (word & !(OWNER_DIED | flag)) | self.holder() | has_slept;
                 if self.words.exchange(lock, word, taken) == word {
                     if word & OWNER_DIED != 0 {
-                        // What the dead holder left half done was never made visible, so to go on
-                        // from the positions as they are is to roll it back.
+                        // The dead holder never published its unfinished work. Continuing from the current positions
+                        // therefore rolls that work back.
                         self.words.add(REPAIRS, 1);
                     }
                     if has_slept != 0 {
@@ -192,8 +192,8 @@ impl<W: Words> Ring<W> {
                     }
                     return (word & !STOPS) | flag;
                 }
-            } else if looks < W::LOOKS {
-                looks += 1;
+            } else if spins < W::LOOKS {
+                spins += 1;
             } else {
                 let marked = word | WAITERS;
                 if word == marked || self.words.exchange(lock, word, marked) == word {
@@ -220,15 +220,15 @@ impl<W: Words> Ring<W> {
 
     /// Waits until there may be room, the queue is closed, or this thread is to stop.
     fn await_room(&self) {
-        let seen = self.seen.get();
-        if (0..W::LOOKS).any(|_| self.words.load(HEAD) != seen) {
+        let cached_position = self.cached_position.get();
+        if (0..W::LOOKS).any(|_| self.words.load(HEAD) != cached_position) {
             return;
         }
         self.words.add(GIVERS, 1);
         loop {
             let number = self.words.load(NOT_FULL);
             let is_closed = self.words.load(ENTRY) & CLOSED != 0;
-            if is_closed || self.room(self.words.load(TAIL)) > 0 || self.is_called() {
+            if is_closed || self.room(self.words.load(TAIL)) > 0 || self.is_stop_requested() {
                 break;
             }
             if self.sleep(State::WaitsForRoom, NOT_FULL, number) == WaitResult::Woken {
@@ -241,18 +241,18 @@ impl<W: Words> Ring<W> {
 
     /// Waits until there may be an item, or this thread is to stop; false when none will ever come.
     fn await_item(&self) -> bool {
-        let seen = self.seen.get();
-        if (0..W::LOOKS).any(|_| self.words.load(TAIL) != seen) {
+        let cached_position = self.cached_position.get();
+        if (0..W::LOOKS).any(|_| self.words.load(TAIL) != cached_position) {
             return true;
         }
         self.words.add(TAKERS, 1);
-        let may_come = loop {
+        let may_get_item = loop {
             let number = self.words.load(NOT_EMPTY);
             let entry = self.words.load(ENTRY);
-            if self.words.load(TAIL) != self.words.load(HEAD) || self.is_called() {
+            if self.words.load(TAIL) != self.words.load(HEAD) || self.is_stop_requested() {
                 break true;
             }
-            // No thread that comes after the close puts anything; one that holds the lock may.
+            // A producer that takes the lock after the close puts nothing, but one that still holds it may.
             if entry & CLOSED != 0 && entry & HOLDER == 0 {
                 break false;
             }
@@ -263,14 +263,14 @@ impl<W: Words> Ring<W> {
         };
         self.words.add(TAKERS, -1);
         self.tell(State::Running);
-        may_come
+        may_get_item
     }
 
-    fn is_called(&self) -> bool {
+    fn is_stop_requested(&self) -> bool {
         self.words.load(STOP) & HOLDER == self.holder()
     }
 
-    /// Sleeps once, and counts when it took too long.
+    /// Sleeps once, and counts a timeout if there is one.
     fn sleep(&self, state: State, at: u32, expected: i32) -> WaitResult {
         self.tell(state);
         let waited = self.words.wait(at, expected, PATIENCE_MS);
@@ -280,7 +280,7 @@ impl<W: Words> Ring<W> {
         waited
     }
 
-    /// Stops as it was told to. The page then ends the thread; a test lets it continue.
+    /// Stops on request. The page then terminates the thread; a test lets it continue.
     fn stop(&self, state: State) {
         self.words.store(STOP, 0);
         self.tell(state);

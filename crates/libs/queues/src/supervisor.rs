@@ -37,7 +37,7 @@ pub fn holder(words: &impl Words, lock: u32) -> Option<u32> {
 
 /// Takes a lock over from its holder if that is dead, and leaves it free, with the mark by which
 /// the next holder knows that it has to repair: what Linux does for a robust mutex, whose next
-/// holder gets `EOWNERDEAD`. Whether there was anything to take over.
+/// holder gets `EOWNERDEAD`. Returns whether a lock was freed.
 pub fn take_over(words: &impl Words, is_dead: impl Fn(u32) -> bool) -> bool {
     let mut has_taken = false;
     for lock in [ENTRY, EXIT] {

@@ -1,5 +1,5 @@
-//! What the queue stands on: the standard library's locks, counters and parking. The proof puts
-//! loom's in their place (`tests/loom.rs`).
+//! The queue's primitives: the standard library's locks, atomics and parking. The loom test replaces them with loom's
+//! (`tests/loom.rs`).
 
 pub use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 pub use std::sync::{Arc, Mutex, MutexGuard};
@@ -8,22 +8,21 @@ pub use std::thread::{Thread, current, park, park_timeout};
 use std::hint::spin_loop;
 use std::thread::yield_now;
 
-/// Looks with a pause between them that doubles: below a microsecond or a few in all.
-const PAUSES: u32 = 6;
-/// Looks after which the processor is left to other threads.
+/// The number of rounds that spin. Each doubles the last, for a few microseconds at most in all.
+const SPINS: u32 = 6;
+/// The number of rounds after those that yield to other threads.
 const YIELDS: u32 = 4;
 
-/// Looks a bounded number of times, for a few microseconds, whether it is worth while to try
-/// again before going to sleep: to sleep and be woken costs more than what a running peer takes
-/// for an item. Only `may_yield` leaves the processor to others between the last looks, which
-/// pays where a peer can pass several items meanwhile, and costs where it can pass but one.
-pub fn look_again(may_yield: bool, is_worth_while: impl Fn() -> bool) {
-    let rounds = if may_yield { PAUSES + YIELDS } else { PAUSES };
+/// Spins for a few microseconds at most, until `is_ready` returns true. Sleeping and waking cost more than a
+/// running peer needs for an item. With `may_yield`, the last rounds yield the processor. That helps if a peer can pass
+/// several items meanwhile, and hurts if it can pass only one.
+pub fn spin_until(may_yield: bool, is_ready: impl Fn() -> bool) {
+    let rounds = if may_yield { SPINS + YIELDS } else { SPINS };
     for round in 0..rounds {
-        if is_worth_while() {
+        if is_ready() {
             return;
         }
-        if round < PAUSES {
+        if round < SPINS {
             (0..1 << round).for_each(|_| spin_loop());
         } else {
             yield_now();

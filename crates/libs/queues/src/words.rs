@@ -1,32 +1,31 @@
-//! The words that threads share, and where each stands.
+//! The layout of the memory that threads share, in words of 32 bits.
 //!
-//! Every word that several threads write has a line of its own, of 64 bytes, so that what one
-//! thread writes does not slow another that only has its neighbour. Behind them each thread has a
-//! line, then come the slots of the ring.
+//! Every word that several threads write has a cache line of its own, of 64 bytes, to avoid false sharing. One line for
+//! each thread follows, and then the slots of the ring.
 
 /// Words of 32 bits that threads share. Every access but [`Words::write`] and [`Words::read`] is
 /// one of JavaScript's `Atomics`: all threads see all of them in one order.
 pub trait Words {
-    /// How often a thread looks before it sleeps.
+    /// How often a thread spins before it sleeps.
     const LOOKS: u32 = 64;
 
-    /// What a word is.
+    /// Reads a word.
     fn load(&self, at: u32) -> i32;
     /// Sets a word.
     fn store(&self, at: u32, value: i32);
-    /// Sets a word to `new` where it is `expected`; what it was.
+    /// Compare-exchange: sets a word to `new` if it is `expected`. Returns the previous value.
     fn exchange(&self, at: u32, expected: i32, new: i32) -> i32;
     /// Adds to a word.
     fn add(&self, at: u32, value: i32);
     /// Sets bits of a word.
     fn set(&self, at: u32, bits: i32);
-    /// Sleeps while a word is `expected` until it is notified, or so many milliseconds ran out.
-    fn wait(&self, at: u32, expected: i32, patience_ms: u32) -> WaitResult;
-    /// Wakes so many threads that sleep on a word, the longest sleepers first; how many there were.
+    /// If a word is `expected`, sleeps until it is notified or the timeout in milliseconds expires.
+    fn wait(&self, at: u32, expected: i32, timeout_ms: u32) -> WaitResult;
+    /// Wakes up to `count` threads that sleep on a word, the longest sleepers first. Returns how many it woke.
     fn notify(&self, at: u32, count: u32) -> u32;
-    /// Copies items into slots. Nobody else may touch them meanwhile.
+    /// Copies items into slots. No other thread may access these slots meanwhile.
     fn write(&self, at: u32, items: &[i32]);
-    /// Copies items out of slots. Nobody may write them meanwhile.
+    /// Copies items out of slots. No other thread may write these slots meanwhile.
     fn read(&self, at: u32, items: &mut [i32]);
 }
 
@@ -35,13 +34,13 @@ pub trait Words {
 pub enum WaitResult {
     /// It was notified.
     Woken,
-    /// The word was another one, so it did not begin.
+    /// The word did not have the expected value, so the thread did not sleep.
     Changed,
     /// The time ran out.
     TimedOut,
 }
 
-/// Words a line.
+/// Words per cache line.
 const LINE: u32 = 16;
 
 /// The lock of the producers: its holder, and flags.
@@ -76,14 +75,14 @@ const SLOTS: u32 = THREADS + THREADS_MAX * LINE;
 /// No more threads than this.
 pub const THREADS_MAX: u32 = 8;
 
-/// Words an item: 64 bytes.
+/// Words per item: 64 bytes.
 pub const ITEM: u32 = 16;
 
 /// In the line of a thread: what it does, a [`State`].
 pub const STATE: u32 = 0;
 /// Items that it moved.
 pub const COUNT: u32 = 1;
-/// How often it waited for so long that its time ran out.
+/// How often its wait timed out.
 pub const TIMEOUTS: u32 = 2;
 /// Items that came out of order.
 pub const DISORDER: u32 = 3;
@@ -151,21 +150,21 @@ impl State {
         State::Killed,
     ];
 
-    /// The state that a word says.
+    /// Decodes a state from a word.
     pub fn of(word: i32) -> State {
         let index = usize::try_from(word).unwrap_or(0);
         State::ALL.get(index).copied().unwrap_or(State::Starting)
     }
 }
 
-/// Where a word in the line of a thread is.
+/// The address of a word in a thread's line.
 pub fn of_thread(thread: u32, word: u32) -> u32 {
     THREADS + thread * LINE + word
 }
 
-/// Where a slot begins.
-pub fn slot(place: u32) -> u32 {
-    SLOTS + place * ITEM
+/// The address of a slot.
+pub fn slot(index: u32) -> u32 {
+    SLOTS + index * ITEM
 }
 
 /// How many words a ring of so many slots takes.

@@ -39,7 +39,7 @@ mod sync {
     }
 
     /// To look changes nothing, so the proof does without.
-    pub fn look_again(_: bool, _: impl Fn() -> bool) {}
+    pub fn spin_until(_: bool, _: impl Fn() -> bool) {}
 }
 
 #[path = "../src/queue.rs"]

@@ -90,7 +90,7 @@ impl Form {
     }
 }
 
-/// What stands between ASCII's spaces and punctuation.
+/// The byte ranges between ASCII spaces and punctuation.
 pub(crate) fn runs(text: &str) -> impl Iterator<Item = Range<usize>> {
     let is_inside = |byte: &u8| byte.is_ascii_alphanumeric() || !byte.is_ascii();
     let (bytes, mut end) = (text.as_bytes(), 0);

@@ -72,13 +72,13 @@ impl Buffer {
         docs.reverse();
 
         // A counting sort by term. It is stable, so documents and positions ascend within each term.
-        let mut places = vec![0..0; terms.len()];
+        let mut ranges = vec![0..0; terms.len()];
         for &term in docs.iter().flat_map(|doc| &words[doc.1.clone()]) {
-            places[term as usize].end += 1;
+            ranges[term as usize].end += 1;
         }
         let mut total = 0;
-        for place in &mut places {
-            (*place, total) = (total..total, total + place.end);
+        for range in &mut ranges {
+            (*range, total) = (total..total, total + range.end);
         }
         let surpluses: Vec<_> =
             (0..terms.len()).map(|nth| marks::surplus(terms.get(nth))).collect();
@@ -87,14 +87,14 @@ impl Buffer {
             let surplus = words[part.clone()].iter().map(|&term| surpluses[term as usize]).sum();
             let doc = builder.add_doc(id, (part.len() as u32).saturating_sub(surplus));
             for (position, &term) in (0..).zip(&words[part]) {
-                let place = &mut places[term as usize];
-                occurrences[place.end] = (doc, position);
-                place.end += 1;
+                let range = &mut ranges[term as usize];
+                occurrences[range.end] = (doc, position);
+                range.end += 1;
             }
         }
 
         for term in terms.order() {
-            for posting in occurrences[places[term].clone()].chunk_by(|a, b| a.0 == b.0) {
+            for posting in occurrences[ranges[term].clone()].chunk_by(|a, b| a.0 == b.0) {
                 builder.writer.add(posting[0].0, posting.iter().map(|occurrence| occurrence.1));
             }
             builder.end_term(terms.get(term));

@@ -1,4 +1,5 @@
-//! Terms that are no words: they tell a phrase where it may go on. No word has a control character.
+//! Marker terms, which are not words. They control where a phrase may continue. No word has a control character, so no
+//! word equals a marker.
 
 /// Punctuation or a space in a script whose terms are single characters. It ends a word, so a phrase passes it only
 /// with a gap of its own. A phrase's gap also matches where the text has none.

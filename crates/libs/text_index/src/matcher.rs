@@ -64,12 +64,12 @@ impl<'a> Matcher<'a> {
     }
 
     /// Visits the number and the frequency of each phrase that makes the current document a match.
-    pub fn each_reason(&self, visit: &mut impl FnMut(usize, u32)) {
+    pub fn each_matching_phrase(&self, visit: &mut impl FnMut(usize, u32)) {
         match &self.kind {
             Kind::Phrase(nth, cursor) => visit(*nth, cursor.frequency),
             Kind::And(clauses) | Kind::Or(clauses) => {
                 for clause in clauses.iter().filter(|clause| clause.doc == self.doc) {
-                    clause.each_reason(visit);
+                    clause.each_matching_phrase(visit);
                 }
             }
             Kind::Not(_) => {}

@@ -71,7 +71,7 @@ impl Writer {
     }
 }
 
-/// A place in a list, which only moves forward.
+/// A position in a posting list, which only moves forward.
 #[derive(Default)]
 pub struct Cursor<'a> {
     /// The current document, or [`END`].
@@ -154,7 +154,7 @@ impl<'a> Cursor<'a> {
     }
 }
 
-/// The first document from `target` on that all lists have. Each list in turn leaps to the furthest one.
+/// The first document from `target` on that is in all lists. Each list in turn seeks to the highest document so far.
 pub fn intersect<T>(lists: &mut [T], mut target: u32, seek: impl Fn(&mut T, u32) -> u32) -> u32 {
     loop {
         let before = target;

@@ -53,7 +53,7 @@ impl Analyzer for Prose {
             has_begun = true;
             term(word, at);
         };
-        let mut out = Terms { text, analyzer: Unicode(self.0), scratch: String::new(), term };
+        let mut out = Emitter { text, analyzer: Unicode(self.0), scratch: String::new(), term };
         // A word waits until the next one shows whether it goes on.
         let (mut waiting, mut before): (Option<Range<usize>>, _) = (None, None);
         words(text, &mut |at| {
@@ -83,15 +83,15 @@ impl Analyzer for Prose {
     }
 }
 
-/// Passes the words of a text on as terms.
-struct Terms<'a> {
+/// Emits the words of a text as terms.
+struct Emitter<'a> {
     text: &'a str,
     analyzer: Unicode,
     scratch: String,
     term: &'a mut dyn FnMut(&str, Range<usize>),
 }
 
-impl Terms<'_> {
+impl Emitter<'_> {
     fn word(&mut self, at: Range<usize>) {
         let word = &self.text[at.clone()];
         if !word.is_ascii()
@@ -125,7 +125,7 @@ impl Terms<'_> {
     }
 }
 
-/// Whether a number stands within a word that goes on on the next page.
+/// Whether a number is a page number inside a word that continues on the next page.
 fn is_page_number(text: &str, first: &Range<usize>, number: &Range<usize>) -> bool {
     text[number.clone()].starts_with(|it: char| it.is_ascii_digit())
         && is_divided(

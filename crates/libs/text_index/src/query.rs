@@ -34,7 +34,7 @@ pub enum Query {
     Not(Box<Query>),
 }
 
-/// Why a text is no query. Each number is a place in the text, in characters from 1.
+/// Why a text is not a query. Each number is a position in the text, in characters from 1.
 ///
 /// ```
 /// # use text_index::{Ascii, Form, Query};
@@ -87,11 +87,11 @@ impl Query {
 enum Token {
     /// A phrase, or either of its spellings.
     Phrase(Query),
-    Sign(Sign),
+    Symbol(Symbol),
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Sign {
+enum Symbol {
     And,
     Or,
     Not,
@@ -99,18 +99,18 @@ enum Sign {
     Close,
 }
 
-impl Sign {
+impl Symbol {
     fn name(self) -> &'static str {
         match self {
-            Sign::And => "AND",
-            Sign::Or => "OR",
-            Sign::Not => "NOT",
-            Sign::Open | Sign::Close => "the parenthesis",
+            Symbol::And => "AND",
+            Symbol::Or => "OR",
+            Symbol::Not => "NOT",
+            Symbol::Open | Symbol::Close => "the parenthesis",
         }
     }
 }
 
-/// The tokens with their places. What has no term, such as a dash, is left out.
+/// The tokens with their positions. Text without a term, such as a dash, is left out.
 fn tokens(mut text: &str, analyzer: &dyn Analyzer) -> Result<Vec<(Token, usize)>, QueryError> {
     let ends_word = |it: char| it.is_whitespace() || it == '(' || it == ')' || QUOTES.contains(&it);
     let (mut tokens, mut at, mut count) = (Vec::new(), 1, 0);
@@ -124,11 +124,11 @@ fn tokens(mut text: &str, analyzer: &dyn Analyzer) -> Result<Vec<(Token, usize)>
         };
         let written = &text[..text.len() - rest.len()];
         let token = match written {
-            "AND" => Some(Token::Sign(Sign::And)),
-            "OR" => Some(Token::Sign(Sign::Or)),
-            "NOT" => Some(Token::Sign(Sign::Not)),
-            "(" => Some(Token::Sign(Sign::Open)),
-            ")" => Some(Token::Sign(Sign::Close)),
+            "AND" => Some(Token::Symbol(Symbol::And)),
+            "OR" => Some(Token::Symbol(Symbol::Or)),
+            "NOT" => Some(Token::Symbol(Symbol::Not)),
+            "(" => Some(Token::Symbol(Symbol::Open)),
+            ")" => Some(Token::Symbol(Symbol::Close)),
             _ if words.is_empty() => None,
             _ => {
                 let mut terms = Vec::new();
@@ -151,14 +151,14 @@ fn tokens(mut text: &str, analyzer: &dyn Analyzer) -> Result<Vec<(Token, usize)>
 struct Parser {
     /// The tokens that are left, the next one last.
     tokens: Vec<(Token, usize)>,
-    /// The last sign that was taken, with its place.
-    last: Option<(Sign, usize)>,
+    /// The last symbol that was consumed, with its position.
+    last: Option<(Symbol, usize)>,
 }
 
 impl Parser {
     fn or(&mut self, depth: usize) -> Result<Query, QueryError> {
         let mut clauses = vec![self.and(depth)?];
-        while self.take(Sign::Or).is_some() {
+        while self.take(Symbol::Or).is_some() {
             clauses.push(self.and(depth)?);
         }
         Ok(joined(clauses, Query::Or))
@@ -166,7 +166,7 @@ impl Parser {
 
     fn and(&mut self, depth: usize) -> Result<Query, QueryError> {
         let mut clauses = vec![self.not(depth)?];
-        while self.take(Sign::And).is_some() || self.is_at(Sign::Not) {
+        while self.take(Symbol::And).is_some() || self.is_at(Symbol::Not) {
             clauses.push(self.not(depth)?);
         }
         Ok(joined(clauses, Query::And))
@@ -174,7 +174,7 @@ impl Parser {
 
     /// Operands side by side, after any number of NOTs.
     fn not(&mut self, depth: usize) -> Result<Query, QueryError> {
-        if let Some(at) = self.take(Sign::Not) {
+        if let Some(at) = self.take(Symbol::Not) {
             return Ok(Query::Not(self.not(deeper(depth, at)?)?.into()));
         }
         let mut clauses = vec![self.operand(depth)?];
@@ -185,34 +185,34 @@ impl Parser {
     }
 
     fn operand(&mut self, depth: usize) -> Result<Query, QueryError> {
-        if let Some(at) = self.take(Sign::Open) {
+        if let Some(at) = self.take(Symbol::Open) {
             let inner = self.or(deeper(depth, at)?)?;
-            self.take(Sign::Close).ok_or(QueryError::Unclosed(Sign::Open.name(), at))?;
+            self.take(Symbol::Close).ok_or(QueryError::Unclosed(Symbol::Open.name(), at))?;
             return Ok(inner);
         }
         match (self.tokens.pop(), self.last) {
             (Some((Token::Phrase(phrase), _)), _) => Ok(phrase),
-            (_, Some((sign, at))) => Err(QueryError::NothingAfter(sign.name(), at)),
-            (Some((Token::Sign(Sign::Close), at)), None) => Err(QueryError::Unopened(at)),
-            (Some((Token::Sign(sign), at)), None) => {
-                Err(QueryError::NothingBefore(sign.name(), at))
+            (_, Some((symbol, at))) => Err(QueryError::NothingAfter(symbol.name(), at)),
+            (Some((Token::Symbol(Symbol::Close), at)), None) => Err(QueryError::Unopened(at)),
+            (Some((Token::Symbol(symbol), at)), None) => {
+                Err(QueryError::NothingBefore(symbol.name(), at))
             }
             (None, None) => Err(QueryError::Empty),
         }
     }
 
-    fn is_at(&self, sign: Sign) -> bool {
-        matches!(self.tokens.last(), Some((Token::Sign(next), _)) if *next == sign)
+    fn is_at(&self, symbol: Symbol) -> bool {
+        matches!(self.tokens.last(), Some((Token::Symbol(next), _)) if *next == symbol)
     }
 
     fn is_at_operand(&self) -> bool {
-        matches!(self.tokens.last(), Some((Token::Phrase(_) | Token::Sign(Sign::Open), _)))
+        matches!(self.tokens.last(), Some((Token::Phrase(_) | Token::Symbol(Symbol::Open), _)))
     }
 
-    /// Takes this sign if it is next, and returns its place.
-    fn take(&mut self, sign: Sign) -> Option<usize> {
-        let (_, at) = self.is_at(sign).then(|| self.tokens.pop())??;
-        self.last = Some((sign, at));
+    /// Consumes this symbol if it is next, and returns its position.
+    fn take(&mut self, symbol: Symbol) -> Option<usize> {
+        let (_, at) = self.is_at(symbol).then(|| self.tokens.pop())??;
+        self.last = Some((symbol, at));
         Some(at)
     }
 }

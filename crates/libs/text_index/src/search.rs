@@ -126,18 +126,18 @@ impl<'a> Search<'a> {
 
     /// Scores every match, and returns the `k` best. See [`Search`] for an example.
     pub fn top(&self, k: usize) -> Results {
-        // Candidates pile up to twice `k`. Then the better half stays, and sets the bar for later ones.
+        // Candidates accumulate up to twice `k`. Then the better half stays, and sets the threshold for later ones.
         let (mut places, mut hits): (Vec<Place>, Vec<Hit>) = (Vec::new(), Vec::new());
-        let (mut total, mut bar) = (0, (u64::MAX, u64::MAX));
+        let (mut total, mut threshold) = (0, (u64::MAX, u64::MAX));
         self.each_hit(|hit| {
             total += 1;
             let rank = (!order::rank(hit.score), u64::from(hit.doc));
-            if rank < bar {
+            if rank < threshold {
                 places.push((rank.0, rank.1, hits.len() as u32));
                 hits.push(hit);
                 if places.len() / 2 > k {
                     keep_best(&mut places, &mut hits, k);
-                    bar = places.last().map_or((0, 0), |worst| (worst.0, worst.1));
+                    threshold = places.last().map_or((0, 0), |worst| (worst.0, worst.1));
                 }
             }
         });
@@ -155,7 +155,7 @@ impl<'a> Search<'a> {
         }
         let (length, mut score, mut parts) =
             (self.segments[nth].content.lengths[doc as usize], 0.0, Vec::new());
-        matcher.each_reason(&mut |nth, frequency| {
+        matcher.each_matching_phrase(&mut |nth, frequency| {
             let Weight { terms, docs, idf, .. } = self.weights[nth];
             let tf = self.tf(frequency, length);
             score += idf * tf;
@@ -179,10 +179,10 @@ impl<'a> Search<'a> {
         for (nth, segment) in self.segments.iter().enumerate() {
             let mut matcher = self.matcher(nth);
             while matcher.doc != END {
-                if !segment.is_marked(matcher.doc) {
+                if !segment.is_deleted(matcher.doc) {
                     let (doc, mut score) = (matcher.doc as usize, 0.0);
                     let length = segment.content.lengths[doc];
-                    matcher.each_reason(&mut |nth, frequency| {
+                    matcher.each_matching_phrase(&mut |nth, frequency| {
                         score += self.weights[nth].idf * self.tf(frequency, length)
                     });
                     visit(Hit { doc: segment.content.ids[doc], score });
@@ -241,7 +241,7 @@ impl<'a> Search<'a> {
     }
 }
 
-/// Keeps the `k` best hits, in order. Each place ends with the index of its hit.
+/// Keeps the `k` best hits, in order. Each sort key ends with the index of its hit.
 fn keep_best(places: &mut Vec<Place>, hits: &mut Vec<Hit>, k: usize) {
     order::places(places);
     places.truncate(k);

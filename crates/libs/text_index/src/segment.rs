@@ -83,7 +83,7 @@ impl Segment {
     /// Its documents, by id. See [`Doc`] for an example.
     pub fn docs(&self) -> impl Iterator<Item = Doc> {
         let Content { ids, lengths, .. } = &*self.content;
-        let doc = |(doc, (&id, &length))| Doc { id, length, is_deleted: self.is_marked(doc) };
+        let doc = |(doc, (&id, &length))| Doc { id, length, is_deleted: self.is_deleted(doc) };
         (0..).zip(ids.iter().zip(lengths)).map(doc)
     }
 
@@ -97,7 +97,7 @@ impl Segment {
         let mut cursor = Cursor::new(self.entry(term).list);
         std::iter::from_fn(move || {
             let doc = Some(cursor.doc).filter(|doc| *doc != END)?;
-            let (positions, is_deleted) = (cursor.positions().collect(), self.is_marked(doc));
+            let (positions, is_deleted) = (cursor.positions().collect(), self.is_deleted(doc));
             cursor.seek(doc + 1);
             Some(Posting { doc: self.content.ids[doc as usize], positions, is_deleted })
         })
@@ -186,7 +186,7 @@ impl Segment {
         }
     }
 
-    pub(crate) fn is_marked(&self, doc: u32) -> bool {
+    pub(crate) fn is_deleted(&self, doc: u32) -> bool {
         self.marks[doc as usize / 64] >> (doc % 64) & 1 == 1
     }
 
@@ -195,7 +195,7 @@ impl Segment {
         let ids = &self.content.ids;
         let same =
             (ids.partition_point(|it| *it < id)..ids.len()).take_while(|doc| ids[*doc] == id);
-        same.map(|doc| doc as u32).find(|doc| !self.is_marked(*doc))
+        same.map(|doc| doc as u32).find(|doc| !self.is_deleted(*doc))
     }
 
     pub(crate) fn entry(&self, term: &str) -> Entry<'_> {
@@ -212,7 +212,7 @@ impl Segment {
     pub(crate) fn live_docs_in(&self, list: &[u8]) -> u32 {
         let (mut cursor, mut docs) = (Cursor::new(list), 0);
         while cursor.doc != END {
-            docs += u32::from(!self.is_marked(cursor.doc));
+            docs += u32::from(!self.is_deleted(cursor.doc));
             cursor.seek(cursor.doc + 1);
         }
         docs
@@ -253,7 +253,7 @@ pub(crate) fn each_term<'a>(segments: &'a [Segment], visit: &mut dyn FnMut(&str,
     }
 }
 
-/// A segment in the making. It takes documents by id, and terms in order.
+/// Builds a segment. It takes documents in the order of their ids, and terms in order.
 #[derive(Default)]
 pub(crate) struct Builder {
     content: Content,
@@ -269,7 +269,7 @@ impl Builder {
         self.content.ids.len() as u32 - 1
     }
 
-    /// Names the postings that the writer took. A term without any is dropped.
+    /// Stores the writer's postings under a term. A term without postings is dropped.
     pub fn end_term(&mut self, term: &str) {
         self.writer.end_list(|list, docs| {
             if docs > 0 {

@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 pub const PERIOD: Span = Span::secs(15);
 /// The utilisation that it aims at, in percent, as in Kubernetes' walkthrough.
 pub const TARGET: u32 = 50;
-/// The decisions of the last 300 s. The highest of them limits a step down.
+/// The stabilisation window: the number of recommendations in 300 s. The highest of them limits a scale-down.
 const STABILISATION: usize = 20;
 
 /// The number of servers that a utilisation asks for. `total` is the sum of the percentages of the ready servers.
@@ -21,20 +21,20 @@ pub fn wanted(total: u32, ready: u32, starting: u32, target: u32) -> u32 {
     if stays { all } else { total.div_ceil(target) }
 }
 
-/// The latest decisions.
+/// The autoscaler's state: its latest recommendations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Autoscaler {
-    wishes: VecDeque<u32>,
+    recommendations: VecDeque<u32>,
 }
 
 impl Autoscaler {
     /// The next number of servers. A step up adds at most 4 servers or 100 %, whichever is more.
     pub fn decide(&mut self, current: u32, wanted: u32) -> u32 {
-        if self.wishes.len() == STABILISATION {
-            self.wishes.pop_front();
+        if self.recommendations.len() == STABILISATION {
+            self.recommendations.pop_front();
         }
-        self.wishes.push_back(wanted);
-        let highest = self.wishes.iter().copied().max().unwrap_or(wanted);
+        self.recommendations.push_back(wanted);
+        let highest = self.recommendations.iter().copied().max().unwrap_or(wanted);
         wanted.min(current + current.max(4)).max(highest.min(current))
     }
 }

@@ -78,7 +78,7 @@ impl Rule {
     }
 }
 
-/// What becomes of a request.
+/// The decision about a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decision {
     /// It passes at once.
@@ -105,7 +105,7 @@ pub enum Limiter {
 }
 
 impl Limiter {
-    /// That of a client that has sent nothing.
+    /// The state of a client that has sent nothing.
     pub fn new(algorithm: Algorithm) -> Limiter {
         let start = Time::ZERO;
         match algorithm {
@@ -143,7 +143,7 @@ impl Limiter {
         }
     }
 
-    /// Judges a request, and counts it unless it is refused.
+    /// Decides on a request, and counts it unless it is refused.
     pub fn admit(&mut self, rule: &Rule, now: Time) -> Decision {
         self.expire(rule, now);
         let window = rule.window.as_micros();

@@ -1,4 +1,4 @@
-//! A station: equal machines with one queue before them. It has no clock, so its owner books the end of each service.
+//! A station: identical machines that share one queue. It has no clock, so its owner schedules the end of each service.
 
 use std::collections::VecDeque;
 
@@ -11,7 +11,7 @@ pub struct Capacity {
     pub room: usize,
 }
 
-/// What becomes of a request that arrives.
+/// What happens to a request that arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Admission {
     /// A machine has started on it.

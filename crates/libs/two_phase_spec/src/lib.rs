@@ -1,10 +1,9 @@
-//! The specification's own text: TwoPhase, disjunct by disjunct. The kernel's tests and benchmarks
-//! use it too, so what stands beside other checkers there is what the page shows.
+//! The TLA+ specification TwoPhase, disjunct by disjunct. The kernel's tests and benchmarks use it too, so the page
+//! shows the same model that is compared with other model checkers.
 //!
 //! Source: Gray and Lamport, "Consensus on Transaction Commit", ACM TODS 31(1), 2006, appendix A.
 //!
-//! The rules are written over a [`Layout`]: what differs between two of those is only how a state
-//! lies in memory.
+//! The rules are generic over a [`Layout`]. Layouts differ only in how a state is represented in memory.
 
 use kernel::Renaming;
 use std::fmt::Debug;
@@ -37,7 +36,7 @@ pub enum TmState {
     Aborted,
 }
 
-/// `Message`: what has been sent is never unsent.
+/// `Message`. A message that was sent stays in `msgs` for ever.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// From a resource manager: it is prepared.
@@ -67,7 +66,7 @@ pub enum Action {
     RmRcvAbortMsg(Rm),
 }
 
-/// How a state lies in memory: `rmState`, `tmState`, `tmPrepared` and `msgs`.
+/// The representation of a state in memory: `rmState`, `tmState`, `tmPrepared` and `msgs`.
 pub trait Layout: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     /// `TPInit`.
     fn init(managers: u8) -> Self;
@@ -140,7 +139,7 @@ impl Spec {
         }
     }
 
-    /// Does what an enabled disjunct does.
+    /// Applies an enabled action.
     pub fn take(&self, state: &mut impl Layout, action: Action) {
         match action {
             Action::TmCommit => {
@@ -178,13 +177,13 @@ impl Spec {
         self.everybody().all(|rm| state.rm(rm) == is)
     }
 
-    /// Hashes what a state says of one resource manager, but for its name.
+    /// Hashes the part of a state that belongs to one resource manager, without its number.
     pub fn view(&self, state: &impl Layout, rm: Rm, hasher: &mut impl std::hash::Hasher) {
         (state.rm(rm), state.tm_prepared(rm), state.sent(Message::Prepared(rm))).hash(hasher);
     }
 }
 
-/// Numbers without a pointer, for up to eight resource managers.
+/// A state without heap allocations, for up to eight resource managers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Flat {
     rm: [RmState; 8],

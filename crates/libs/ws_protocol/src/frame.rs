@@ -12,17 +12,17 @@ use thiserror::Error;
 /// The opcodes (RFC 6455, section 11.8).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Opcode {
-    /// The next piece of a message.
+    /// The next fragment of a message.
     Continuation,
-    /// A message of text, or its first piece.
+    /// A text message, or its first fragment.
     Text,
-    /// A message of bytes, or its first piece.
+    /// A binary message, or its first fragment.
     Binary,
     /// The end of the connection.
     Close,
-    /// Are you there?
+    /// A heartbeat, which the peer must answer.
     Ping,
-    /// I am.
+    /// The answer to a ping.
     Pong,
 }
 
@@ -73,17 +73,17 @@ impl Opcode {
     }
 }
 
-/// Lengths up to here stand in the second byte.
+/// Lengths up to this one fit into the second byte.
 const SHORT_MAX: u64 = 125;
-/// This length says that the true one stands in the next two bytes,
-const IN_TWO: u8 = 126;
-/// and this, in the next eight.
-const IN_EIGHT: u8 = 127;
+/// This value says that the length is in the next two bytes.
+const LENGTH_16: u8 = 126;
+/// This value says that the length is in the next eight bytes.
+const LENGTH_64: u8 = 127;
 
-/// What comes before the payload, as the bits have it, right or wrong.
+/// A frame header as it is on the wire, not yet validated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Head {
-    /// The last piece of its message.
+    /// The FIN bit: this is the last fragment of its message.
     pub is_last: bool,
     /// The three reserved bits.
     pub reserved: u8,
@@ -98,13 +98,13 @@ pub struct Head {
 }
 
 impl Head {
-    /// Reads a head; `None` while it is not whole.
+    /// Parses a header; `None` while it is incomplete.
     pub fn read(bytes: &[u8]) -> Option<Head> {
         let (first, second) = (*bytes.first()?, *bytes.get(1)?);
         let short_length = second & 0x7f;
         let length = match short_length {
-            IN_TWO => u64::from(u16::from_be_bytes(part(bytes, 2)?)),
-            IN_EIGHT => u64::from_be_bytes(part(bytes, 2)?),
+            LENGTH_16 => u64::from(u16::from_be_bytes(part(bytes, 2)?)),
+            LENGTH_64 => u64::from_be_bytes(part(bytes, 2)?),
             short => short.into(),
         };
         let mask = match second & 0x80 {
@@ -127,11 +127,11 @@ impl Head {
     }
 }
 
-/// How many more bytes the length has.
+/// The size of the extended payload length, in bytes.
 pub const fn extended(short_length: u8) -> usize {
     match short_length {
-        IN_TWO => 2,
-        IN_EIGHT => 8,
+        LENGTH_16 => 2,
+        LENGTH_64 => 8,
         _ => 0,
     }
 }
@@ -140,7 +140,7 @@ fn part<const N: usize>(bytes: &[u8], from: usize) -> Option<[u8; N]> {
     bytes.get(from..from + N)?.try_into().ok()
 }
 
-/// How many bytes come before a payload of a length.
+/// The size of the header for a payload of this length, in bytes.
 pub const fn head_size(length: u64, is_masked: bool) -> u64 {
     let longer = match length {
         0..=SHORT_MAX => 0,
@@ -153,7 +153,7 @@ pub const fn head_size(length: u64, is_masked: bool) -> u64 {
 /// A frame.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Frame {
-    /// The last piece of its message.
+    /// The FIN bit: this is the last fragment of its message.
     pub is_last: bool,
     /// What it is.
     pub opcode: Opcode,
@@ -180,7 +180,7 @@ impl Frame {
         Frame { mask: Some(key), ..self }
     }
 
-    /// Writes its bytes behind what is there.
+    /// Appends the frame's bytes to `out`.
     pub fn write(&self, out: &mut Vec<u8>) {
         let length = self.payload.len() as u64;
         let masked = if self.mask.is_some() { 0x80 } else { 0 };
@@ -188,11 +188,11 @@ impl Frame {
         match length {
             0..=SHORT_MAX => out.push(masked | length as u8),
             126..=0xffff => {
-                out.push(masked | IN_TWO);
+                out.push(masked | LENGTH_16);
                 out.extend((length as u16).to_be_bytes());
             }
             _ => {
-                out.push(masked | IN_EIGHT);
+                out.push(masked | LENGTH_64);
                 out.extend(length.to_be_bytes());
             }
         }
@@ -237,13 +237,13 @@ pub enum Fault {
     /// A length with its highest bit set.
     #[error("the highest bit of the length has to be 0")]
     Endless,
-    /// A control frame in pieces.
+    /// A fragmented control frame.
     #[error("a control frame cannot be fragmented")]
     Pieces,
     /// A control frame that is too long.
     #[error("a control frame has 125 bytes at most; this one has {0}")]
     Control(u64),
-    /// A piece of nothing.
+    /// A continuation frame without a message to continue.
     #[error("there is no message that this frame could continue")]
     Nothing,
     /// A message within another.
@@ -252,13 +252,13 @@ pub enum Fault {
     /// A close frame with a payload of one byte.
     #[error("a close frame has no payload, or a code of two bytes at least")]
     Halved,
-    /// A code that nobody may send.
+    /// A close code that must not be sent.
     #[error("the close code {0} must not be sent")]
     Code(u16),
-    /// Text that is none.
+    /// Text that is not UTF-8.
     #[error("the text is not UTF-8")]
     Text,
-    /// More than the reader takes.
+    /// A message above the reader's size limit.
     #[error("the message is longer than {0} bytes, the limit here")]
     Long(u64),
 }
@@ -303,7 +303,7 @@ pub fn may_be_sent(code: u16) -> bool {
     matches!(code, 1000..=1003 | 1007..=1014 | 3000..=4999)
 }
 
-/// Who reads: what a page sends is masked, what a server sends is not.
+/// Which end of the connection reads. Frames from a page are masked, and those from a server are not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
     /// It reads what a page sends.
@@ -312,24 +312,24 @@ pub enum End {
     Page,
 }
 
-/// One end of a connection, as far as it reads.
+/// The receiving half of one end of a connection.
 #[derive(Clone, Debug)]
 pub struct Reader {
     end: End,
     /// No message may have more bytes.
-    most: u64,
-    /// What there is of a message that is not whole, and whether it is text.
-    open: Option<(bool, Vec<u8>)>,
-    /// So many bytes of it are known to be whole characters.
-    sound: usize,
+    message_max: u64,
+    /// Whether the incomplete message is text, and its bytes so far.
+    partial: Option<(bool, Vec<u8>)>,
+    /// So many of those bytes are known to be valid UTF-8.
+    valid_up_to: usize,
     /// The other side has sent a close frame.
     is_over: bool,
 }
 
 impl Reader {
-    /// The reader at an end, for messages of so many bytes.
-    pub fn new(end: End, most: u64) -> Reader {
-        Reader { end, most, open: None, sound: 0, is_over: false }
+    /// A reader for one end, which accepts messages of up to `message_max` bytes.
+    pub fn new(end: End, message_max: u64) -> Reader {
+        Reader { end, message_max, partial: None, valid_up_to: 0, is_over: false }
     }
 
     /// Whether a close frame has arrived: what follows it is not read.
@@ -339,7 +339,7 @@ impl Reader {
 
     /// Whether a message has begun and not ended.
     pub fn is_open(&self) -> bool {
-        self.open.is_some()
+        self.partial.is_some()
     }
 
     /// Reads the next frame from the beginning of the bytes: the frame and how many bytes it took,
@@ -352,8 +352,8 @@ impl Reader {
         if self.is_over {
             return Ok(None);
         }
-        let Some(head) = Head::read(bytes) else { return self.early(bytes).map(|()| None) };
-        let opcode = self.judge(&head)?;
+        let Some(head) = Head::read(bytes) else { return self.check_prefix(bytes).map(|()| None) };
+        let opcode = self.check_header(&head)?;
         let (from, length) = (head.size(), head.length as usize);
         // The length was checked, so it is within the limit, and the sum has no overflow.
         let Some(payload) = bytes.get(from..from + length) else { return Ok(None) };
@@ -362,12 +362,12 @@ impl Reader {
             mask(&mut payload, key);
         }
         let frame = Frame { is_last: head.is_last, opcode, mask: head.mask, payload };
-        self.take(&frame)?;
+        self.accept(&frame)?;
         Ok(Some((frame, from + length)))
     }
 
-    /// What the first two bytes alone can be refused for.
-    fn early(&self, bytes: &[u8]) -> Result<(), Fault> {
+    /// Checks the first two bytes of an incomplete header.
+    fn check_prefix(&self, bytes: &[u8]) -> Result<(), Fault> {
         let &[first, ..] = bytes else { return Ok(()) };
         let second = bytes.get(1).copied();
         if first & 0x70 != 0 {
@@ -377,12 +377,12 @@ impl Reader {
             return Err(Fault::Opcode(first & 0xf));
         }
         match second.map(|second| second & 0x80 != 0) {
-            Some(is_masked) => self.judge_mask(is_masked),
+            Some(is_masked) => self.check_mask(is_masked),
             None => Ok(()),
         }
     }
 
-    fn judge_mask(&self, is_masked: bool) -> Result<(), Fault> {
+    fn check_mask(&self, is_masked: bool) -> Result<(), Fault> {
         match (self.end, is_masked) {
             (End::Server, false) => Err(Fault::Unmasked),
             (End::Page, true) => Err(Fault::Masked),
@@ -391,12 +391,12 @@ impl Reader {
     }
 
     /// Checks a header, and returns its opcode.
-    fn judge(&self, head: &Head) -> Result<Opcode, Fault> {
+    fn check_header(&self, head: &Head) -> Result<Opcode, Fault> {
         if head.reserved != 0 {
             return Err(Fault::Reserved);
         }
         let opcode = Opcode::of(head.opcode).ok_or(Fault::Opcode(head.opcode))?;
-        self.judge_mask(head.mask.is_some())?;
+        self.check_mask(head.mask.is_some())?;
         if head.length >> 63 != 0 {
             return Err(Fault::Endless);
         }
@@ -410,52 +410,51 @@ impl Reader {
                 (true, length) => Err(Fault::Control(length)),
             };
         }
-        let before = match (&self.open, opcode) {
+        let before = match (&self.partial, opcode) {
             (None, Opcode::Continuation) => return Err(Fault::Nothing),
             (Some(_), Opcode::Text | Opcode::Binary) => return Err(Fault::Unfinished),
-            (open, _) => open.as_ref().map_or(0, |(_, payload)| payload.len() as u64),
+            (partial, _) => partial.as_ref().map_or(0, |(_, payload)| payload.len() as u64),
         };
-        if before + head.length > self.most {
-            return Err(Fault::Long(self.most));
+        if before + head.length > self.message_max {
+            return Err(Fault::Long(self.message_max));
         }
         Ok(opcode)
     }
 
     /// Checks the payload, and keeps what a later frame needs.
-    fn take(&mut self, frame: &Frame) -> Result<(), Fault> {
+    fn accept(&mut self, frame: &Frame) -> Result<(), Fault> {
         match frame.opcode {
             Opcode::Close => {
                 self.is_over = true;
-                return judge_close(&frame.payload);
+                return check_close(&frame.payload);
             }
             Opcode::Ping | Opcode::Pong => return Ok(()),
             Opcode::Text | Opcode::Binary => {
-                self.open = Some((frame.opcode == Opcode::Text, Vec::new()));
-                self.sound = 0;
+                self.partial = Some((frame.opcode == Opcode::Text, Vec::new()));
+                self.valid_up_to = 0;
             }
             Opcode::Continuation => {}
         }
-        let Some((is_text, message)) = &mut self.open else { return Err(Fault::Nothing) };
+        let Some((is_text, message)) = &mut self.partial else { return Err(Fault::Nothing) };
         message.extend(&frame.payload);
         if *is_text {
-            // A character may continue in the next fragment; bytes that can be none are refused at
-            // once.
-            match str::from_utf8(&message[self.sound..]) {
-                Ok(_) => self.sound = message.len(),
-                Err(why) if why.error_len().is_none() && !frame.is_last => {
-                    self.sound += why.valid_up_to();
+            // A character may continue in the next fragment. Bytes that cannot become valid UTF-8 are refused at once.
+            match str::from_utf8(&message[self.valid_up_to..]) {
+                Ok(_) => self.valid_up_to = message.len(),
+                Err(error) if error.error_len().is_none() && !frame.is_last => {
+                    self.valid_up_to += error.valid_up_to();
                 }
                 Err(_) => return Err(Fault::Text),
             }
         }
         if frame.is_last {
-            self.open = None;
+            self.partial = None;
         }
         Ok(())
     }
 }
 
-fn judge_close(payload: &[u8]) -> Result<(), Fault> {
+fn check_close(payload: &[u8]) -> Result<(), Fault> {
     match payload {
         [] => Ok(()),
         [_] => Err(Fault::Halved),

@@ -1,6 +1,6 @@
 //! The opening handshake of a WebSocket: which requests a server accepts, and why not the others.
 //!
-//! The companion checks every upgrade with [`judge`], and the lab lets you edit a request and see
+//! The companion checks every upgrade with [`validate`], and the lab lets you edit a request and see
 //! the result of that same code. The source is RFC 6455, section 4.2.
 
 use base64::Engine;
@@ -65,7 +65,7 @@ pub enum Refusal {
     Twice(&'static str),
 }
 
-/// What a header without `Sec-` was meant to be.
+/// The hint for a header that was sent without its prefix `Sec-`.
 fn hint(bare: bool) -> &'static str {
     if bare {
         "; there is one with this name without `Sec-`. Scripts in a page cannot set headers that \
@@ -99,7 +99,7 @@ pub struct Accepted {
 ///
 /// # Errors
 /// The first thing that is missing or wrong, in the order of RFC 6455, section 4.2.1.
-pub fn judge<'a>(
+pub fn validate<'a>(
     method: &str,
     http: &str,
     headers: impl Iterator<Item = Header<'a>> + Clone,
@@ -112,22 +112,22 @@ pub fn judge<'a>(
         "HTTP/1.0" => return Err(Refusal::Http("HTTP/1.0")),
         _ => {}
     }
-    if only(headers.clone(), "Host")?.is_none() {
+    if single_value(headers.clone(), "Host")?.is_none() {
         return Err(Refusal::Host);
     }
-    if !lists(headers.clone(), "upgrade", "websocket") {
+    if !has_token(headers.clone(), "upgrade", "websocket") {
         return Err(Refusal::Upgrade);
     }
-    if !lists(headers.clone(), "connection", "upgrade") {
+    if !has_token(headers.clone(), "connection", "upgrade") {
         return Err(Refusal::Connection);
     }
     let bare = |name: &str| headers.clone().any(|(found, _)| found.eq_ignore_ascii_case(name));
-    let key = only(headers.clone(), "Sec-WebSocket-Key")?
+    let key = single_value(headers.clone(), "Sec-WebSocket-Key")?
         .ok_or_else(|| Refusal::NoKey { bare: bare("WebSocket-Key") })?;
     if !is_key(key) {
         return Err(Refusal::Key);
     }
-    let version = only(headers.clone(), "Sec-WebSocket-Version")?
+    let version = single_value(headers.clone(), "Sec-WebSocket-Version")?
         .ok_or_else(|| Refusal::NoVersion { bare: bare("WebSocket-Version") })?;
     if version != VERSION.as_bytes() {
         return Err(Refusal::Version);
@@ -166,7 +166,7 @@ pub fn digest(key: &[u8]) -> [u8; 20] {
 }
 
 /// Whether a header lists a word, in any of its lines, between commas, in upper or lower case.
-fn lists<'a>(mut headers: impl Iterator<Item = Header<'a>>, name: &str, word: &str) -> bool {
+fn has_token<'a>(mut headers: impl Iterator<Item = Header<'a>>, name: &str, word: &str) -> bool {
     headers.any(|(found, value)| {
         found.eq_ignore_ascii_case(name)
             && value
@@ -176,7 +176,7 @@ fn lists<'a>(mut headers: impl Iterator<Item = Header<'a>>, name: &str, word: &s
 }
 
 /// The value of a header that may appear once.
-fn only<'a>(
+fn single_value<'a>(
     headers: impl Iterator<Item = Header<'a>>,
     name: &'static str,
 ) -> Result<Option<&'a [u8]>, Refusal> {
@@ -184,6 +184,10 @@ fn only<'a>(
     let first = values.next().map(|(_, value)| value.trim_ascii());
     if values.next().is_some() { Err(Refusal::Twice(name)) } else { Ok(first) }
 }
+
+// The released name.
+#[doc(hidden)]
+pub use self::validate as judge;
 
 #[cfg(test)]
 mod tests {
@@ -202,7 +206,7 @@ mod tests {
         ];
         change(&mut headers);
         let headers = headers.iter().map(|(name, value)| (*name, value.as_bytes()));
-        judge("GET", "HTTP/1.1", headers)
+        validate("GET", "HTTP/1.1", headers)
     }
 
     #[test]

@@ -14,7 +14,7 @@ const HEADERS_MAX: usize = 100;
 /// The head of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Head<'a> {
-    /// GET.
+    /// The method, such as `GET`.
     pub method: &'a str,
     /// The path.
     pub target: &'a str,
@@ -28,7 +28,7 @@ pub struct Head<'a> {
 
 /// Why bytes are not a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
-pub enum Broken {
+pub enum ParseError {
     /// The first line.
     #[error("the first line has to be a method, a path and a version: `GET / HTTP/1.1`")]
     Line,
@@ -52,22 +52,22 @@ pub enum Broken {
     Many,
 }
 
-impl Broken {
+impl ParseError {
     /// The status of the answer, which has no body.
     pub fn status(self) -> u16 {
-        if self == Broken::Many { 431 } else { 400 }
+        if self == ParseError::Many { 431 } else { 400 }
     }
 }
 
-impl From<httparse::Error> for Broken {
-    fn from(error: httparse::Error) -> Broken {
+impl From<httparse::Error> for ParseError {
+    fn from(error: httparse::Error) -> ParseError {
         match error {
-            httparse::Error::Token | httparse::Error::Status => Broken::Line,
-            httparse::Error::Version => Broken::Version,
-            httparse::Error::HeaderName => Broken::Name,
-            httparse::Error::HeaderValue => Broken::Value,
-            httparse::Error::NewLine => Broken::End,
-            httparse::Error::TooManyHeaders => Broken::Many,
+            httparse::Error::Token | httparse::Error::Status => ParseError::Line,
+            httparse::Error::Version => ParseError::Version,
+            httparse::Error::HeaderName => ParseError::Name,
+            httparse::Error::HeaderValue => ParseError::Value,
+            httparse::Error::NewLine => ParseError::End,
+            httparse::Error::TooManyHeaders => ParseError::Many,
         }
     }
 }
@@ -75,8 +75,8 @@ impl From<httparse::Error> for Broken {
 /// Reads a head; `None` while its end has not come.
 ///
 /// # Errors
-/// Why there will never be one.
-pub fn read(bytes: &[u8]) -> Result<Option<Head<'_>>, Broken> {
+/// If the bytes cannot begin a valid request.
+pub fn read(bytes: &[u8]) -> Result<Option<Head<'_>>, ParseError> {
     let mut headers = [EMPTY_HEADER; HEADERS_MAX];
     let mut request = httparse::Request::new(&mut headers);
     let Status::Complete(size) = request.parse(bytes)? else { return Ok(None) };
@@ -97,7 +97,7 @@ pub enum Answer {
     /// takes too long.
     Waits,
     /// It closes the connection with a status: why, and in which line, counted from one.
-    Broken(Broken, usize),
+    Broken(ParseError, usize),
     /// It refuses the upgrade.
     Refused(Refusal),
     /// From here on the connection is a WebSocket.
@@ -110,9 +110,9 @@ impl Answer {
         let head = match read(bytes) {
             Ok(None) => return Answer::Waits,
             Ok(Some(head)) => head,
-            Err(broken) => return Answer::Broken(broken, line(bytes)),
+            Err(broken) => return Answer::Broken(broken, error_line(bytes)),
         };
-        match handshake::judge(head.method, head.http, head.headers.iter().copied()) {
+        match handshake::validate(head.method, head.http, head.headers.iter().copied()) {
             Ok(accepted) => Answer::Accepted(accepted),
             Err(refusal) => Answer::Refused(refusal),
         }
@@ -131,7 +131,7 @@ impl Answer {
     /// The answer on the wire, without the line with the date; empty where there is none.
     pub fn text(&self) -> String {
         let Some(status) = self.status() else { return String::new() };
-        let first = ["HTTP/1.1 ", &status.to_string(), " ", phrase(status), "\r\n"].concat();
+        let first = ["HTTP/1.1 ", &status.to_string(), " ", reason_phrase(status), "\r\n"].concat();
         let rest = match self {
             Answer::Waits => String::new(),
             Answer::Broken(..) => "connection: close\r\ncontent-length: 0\r\n\r\n".to_owned(),
@@ -159,7 +159,7 @@ impl Answer {
     }
 }
 
-fn phrase(status: u16) -> &'static str {
+fn reason_phrase(status: u16) -> &'static str {
     match status {
         101 => "Switching Protocols",
         405 => "Method Not Allowed",
@@ -169,13 +169,17 @@ fn phrase(status: u16) -> &'static str {
     }
 }
 
-/// The line in which a head breaks: the first with which it cannot be read.
-fn line(bytes: &[u8]) -> usize {
+/// The number of the first line that cannot be parsed, from one.
+fn error_line(bytes: &[u8]) -> usize {
     let ends = bytes.iter().enumerate().filter(|(_, byte)| **byte == b'\n');
     let broken = |(_, (end, _)): &(usize, (usize, &u8))| read(&bytes[..=*end]).is_err();
     let lines = bytes.iter().filter(|byte| **byte == b'\n').count();
     ends.enumerate().find(broken).map_or(lines, |(line, _)| line) + 1
 }
+
+// The released name.
+#[doc(hidden)]
+pub use self::ParseError as Broken;
 
 #[cfg(test)]
 mod tests {
@@ -203,14 +207,14 @@ mod tests {
             Answer::Broken(why, line) => (why, line, why.status()),
             other => panic!("{text}: {other:?}"),
         };
-        assert_eq!(broken("GET / HTTP/3.1\r\n\r\n"), (Broken::Version, 1, 400));
-        assert_eq!(broken("G(T / HTTP/1.1\r\n"), (Broken::Line, 1, 400));
-        assert_eq!(broken("GET / HTTP/1.1\r\nA: b\r\nC : d\r\n\r\n"), (Broken::Name, 3, 400));
-        assert_eq!(broken("GET / HTTP/1.1\r\nA: \u{1}"), (Broken::Value, 2, 400));
+        assert_eq!(broken("GET / HTTP/3.1\r\n\r\n"), (ParseError::Version, 1, 400));
+        assert_eq!(broken("G(T / HTTP/1.1\r\n"), (ParseError::Line, 1, 400));
+        assert_eq!(broken("GET / HTTP/1.1\r\nA: b\r\nC : d\r\n\r\n"), (ParseError::Name, 3, 400));
+        assert_eq!(broken("GET / HTTP/1.1\r\nA: \u{1}"), (ParseError::Value, 2, 400));
         let many = "A: b\r\n".repeat(HEADERS_MAX + 1);
         assert_eq!(
             broken(&["GET / HTTP/1.1\r\n", &many, "\r\n"].concat()),
-            (Broken::Many, 102, 431)
+            (ParseError::Many, 102, 431)
         );
     }
 

@@ -1,9 +1,9 @@
-//! Appending rows that are sorted: pages are filled one after the other, and none is split.
+//! Bulk loading of sorted rows: pages are filled one after the other, and none is split.
 
 use super::page::{Inner, Leaf, Page, PageId, cell};
 use super::{Touch, Tree};
 
-/// A key of a sorted load that is not above all before it. The rows before it were appended.
+/// A key of a bulk load that is not greater than all earlier keys. The rows before it were appended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
     "the key {key:#x} of row {row} is not greater than {above:#x}: sort the rows by their keys \
@@ -28,17 +28,17 @@ impl Tree {
     pub fn bulk_append(
         &mut self,
         rows: impl IntoIterator<Item = (u128, u32)>,
-        mut see: impl FnMut(Touch),
+        mut on_touch: impl FnMut(Touch),
     ) -> Result<(), Unsorted> {
         let mut edge = self.right_edge();
-        edge.iter().for_each(|id| see(Touch::Read(*id)));
+        edge.iter().for_each(|id| on_touch(Touch::Read(*id)));
         let mut above = edge.last().and_then(|leaf| self.at(*leaf).keys().last().copied());
         for (key, row) in rows {
             if let Some(above) = above.filter(|above| *above >= key) {
                 return Err(Unsorted { key, row, above });
             }
             above = Some(key);
-            self.append(&mut edge, (key, row), &mut see);
+            self.append(&mut edge, (key, row), &mut on_touch);
             self.rows += 1;
         }
         Ok(())
@@ -61,86 +61,86 @@ impl Tree {
         &mut self,
         edge: &mut Vec<PageId>,
         (key, row): (u128, u32),
-        see: &mut impl FnMut(Touch),
+        on_touch: &mut impl FnMut(Touch),
     ) {
         let level = edge.len() - 1;
         let id = edge[level];
         let most = self.policy.kept(self.shape.leaf_rows() as usize);
         if self.at(id).keys().len() < most {
-            if let Page::Leaf(leaf) = self.change(id) {
+            if let Page::Leaf(leaf) = self.page_mut(id) {
                 leaf.keys.push(key);
                 leaf.rows.push(row);
             }
             self.digest = self.digest.wrapping_add(cell(id, key, row));
-            see(Touch::Write(id));
+            on_touch(Touch::Write(id));
             return;
         }
         let leaf = Leaf { keys: vec![key], rows: vec![row], next: None };
-        let new = self.begin(Page::Leaf(leaf));
-        see(Touch::Made(new));
-        self.reweigh(id, |page| {
+        let new = self.allocate(Page::Leaf(leaf));
+        on_touch(Touch::Made(new));
+        self.update_page(id, |page| {
             if let Page::Leaf(leaf) = page {
                 leaf.next = Some(new);
             }
         });
-        see(Touch::Write(id));
+        on_touch(Touch::Write(id));
         edge[level] = new;
-        self.append_child(edge, level, (key, id, new), see);
+        self.append_child(edge, level, (key, id, new), on_touch);
     }
 
-    /// Hangs a page that was begun at the right edge of a level below the level above it.
+    /// Adds a new page at the right edge of a level to its parent.
     fn append_child(
         &mut self,
         edge: &mut Vec<PageId>,
         level: usize,
         (key, left, new): (u128, PageId, PageId),
-        see: &mut impl FnMut(Touch),
+        on_touch: &mut impl FnMut(Touch),
     ) {
         let Some(above) = level.checked_sub(1) else {
             let inner = Inner { keys: vec![key], children: vec![left, new] };
-            let root = self.begin(Page::Inner(inner));
-            see(Touch::Made(root));
+            let root = self.allocate(Page::Inner(inner));
+            on_touch(Touch::Made(root));
             self.root = root;
             self.height += 1;
             edge.insert(0, root);
-            see(Touch::Root(root));
+            on_touch(Touch::Root(root));
             return;
         };
         let id = edge[above];
         let most = self.shape.inner_keys() as usize + 1;
-        // One more than it keeps, because it gives one away.
-        if self.units(id) < (self.policy.kept(most) + 1).min(most) {
-            self.reweigh(id, |page| {
+        // The page fills to one child more than it keeps, because its last child moves to the next page.
+        if self.entries(id) < (self.policy.kept(most) + 1).min(most) {
+            self.update_page(id, |page| {
                 if let Page::Inner(inner) = page {
                     inner.keys.push(key);
                     inner.children.push(new);
                 }
             });
-            see(Touch::Write(id));
+            on_touch(Touch::Write(id));
             return;
         }
         // The new page takes the last child along, so that it has a key.
         let mut moved = (key, left);
-        self.reweigh(id, |page| {
+        self.update_page(id, |page| {
             if let Page::Inner(inner) = page {
                 let last = inner.keys.pop().zip(inner.children.pop());
                 moved = last.unwrap_or(moved);
             }
         });
-        see(Touch::Write(id));
+        on_touch(Touch::Write(id));
         let inner = Inner { keys: vec![key], children: vec![moved.1, new] };
-        let right = self.begin(Page::Inner(inner));
-        see(Touch::Made(right));
+        let right = self.allocate(Page::Inner(inner));
+        on_touch(Touch::Made(right));
         edge[above] = right;
-        self.append_child(edge, above, (moved.0, id, right), see);
+        self.append_child(edge, above, (moved.0, id, right), on_touch);
     }
 
-    /// Changes a page and keeps the digest.
-    fn reweigh(&mut self, id: PageId, change: impl FnOnce(&mut Page)) {
-        let before = self.at(id).weight(id);
-        let page = self.change(id);
-        change(page);
-        let after = page.weight(id);
+    /// Changes a page and updates the digest.
+    fn update_page(&mut self, id: PageId, update: impl FnOnce(&mut Page)) {
+        let before = self.at(id).digest(id);
+        let page = self.page_mut(id);
+        update(page);
+        let after = page.digest(id);
         self.digest = self.digest.wrapping_sub(before).wrapping_add(after);
     }
 }

@@ -1,45 +1,44 @@
-//! A B+ tree in pages: rows in the leaves, in the order of their keys, and above them the keys that
-//! lead there.
+//! A B+ tree in pages. The leaves hold the rows in key order, and the inner pages hold separator keys.
 //!
 //! Pages have numbers and live in an arena, as they live in a file; what a page holds follows from
 //! sizes in bytes ([`Shape`]). Clones share their pages until one of them changes a page. Every
 //! operation shows which pages it read and wrote, in order ([`Touch`]), for a buffer pool or a
 //! picture; where that does not matter, the closure does nothing.
 //!
-//! There is no deletion: what is asked here is what ids do to an index that grows.
+//! There is no deletion, because the question here is what ids do to an index that grows.
 //!
 //! Sources: R. Bayer, E. McCreight, *Organization and Maintenance of Large Ordered Indexes*, 1972;
 //! D. Comer, *The Ubiquitous B-Tree*, 1979; G. Graefe, *Modern B-Tree Techniques*, 2011.
 
 mod bulk;
-mod flaw;
 mod insert;
+mod invariants;
 mod page;
 mod shape;
 
 pub use bulk::Unsorted;
-pub use flaw::Violation;
 pub use insert::DuplicateKey;
+pub use invariants::Violation;
 pub use page::{Inner, Leaf, Page, PageId};
 pub use shape::{CELL_BYTES, CHILD_BYTES, HEADER_BYTES, PAGE_BYTES_MAX};
 pub use shape::{Policy, Shape, ShapeError, Split};
 
-use super::sheaf::Sheaf;
+use super::sheaf::CowVec;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 /// What an operation does to a page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Touch {
-    /// The page is looked at.
+    /// The page is read.
     Read(PageId),
-    /// The page, which was looked at before, is changed.
+    /// The page, which was read before, is changed.
     Write(PageId),
-    /// A page is begun.
+    /// A page is allocated.
     Made(PageId),
-    /// A page was too full and has been split; told after the pages were written.
+    /// An overfull page was split. This is reported after the pages were written.
     Split(Cut),
-    /// This page, just begun, is the root from now on: the tree is one level higher.
+    /// This new page is now the root, so the tree is one level higher.
     Root(PageId),
 }
 
@@ -48,7 +47,7 @@ pub enum Touch {
 pub struct Cut {
     /// The page.
     pub page: PageId,
-    /// The page that was begun beside it.
+    /// Its new sibling.
     pub into: PageId,
     /// Whether it is a leaf.
     pub is_leaf: bool,
@@ -61,12 +60,12 @@ pub struct Cut {
 pub struct Tree {
     shape: Shape,
     policy: Policy,
-    pages: Sheaf<Rc<Page>>,
+    pages: CowVec<Rc<Page>>,
     root: PageId,
     rows: u32,
     leaves: u32,
     height: u8,
-    /// The sum of what all pages weigh: a hash of the tree that is kept up to date.
+    /// The sum of the digests of all pages: a hash of the tree that is updated incrementally.
     digest: u64,
 }
 
@@ -80,9 +79,9 @@ impl Hash for Tree {
 impl Tree {
     /// A tree without rows: one empty leaf.
     pub fn new(shape: Shape, policy: Policy) -> Tree {
-        let mut pages = Sheaf::default();
+        let mut pages = CowVec::default();
         let page = Page::Leaf(Leaf::default());
-        let digest = page.weight(0);
+        let digest = page.digest(0);
         let root = pages.push(Rc::new(page));
         Tree { shape, policy, pages, root, rows: 0, leaves: 1, height: 1, digest }
     }
@@ -122,7 +121,7 @@ impl Tree {
         self.height
     }
 
-    /// The page from which every way down begins.
+    /// The root page.
     pub fn root(&self) -> PageId {
         self.root
     }
@@ -145,14 +144,14 @@ impl Tree {
     }
 
     /// The row of a key, where there is one.
-    pub fn search(&self, key: u128, mut see: impl FnMut(Touch)) -> Option<u32> {
+    pub fn search(&self, key: u128, mut on_touch: impl FnMut(Touch)) -> Option<u32> {
         let mut id = self.root;
         loop {
-            see(Touch::Read(id));
+            on_touch(Touch::Read(id));
             match self.at(id) {
                 Page::Leaf(leaf) => {
-                    let place = leaf.keys.binary_search(&key).ok()?;
-                    return leaf.rows.get(place).copied();
+                    let index = leaf.keys.binary_search(&key).ok()?;
+                    return leaf.rows.get(index).copied();
                 }
                 Page::Inner(inner) => id = inner.child(key),
             }
@@ -203,7 +202,7 @@ impl Tree {
 impl Inner {
     /// The child in which a key is or would be.
     fn child(&self, key: u128) -> PageId {
-        self.children[self.keys.partition_point(|between| *between <= key)]
+        self.children[self.keys.partition_point(|separator| *separator <= key)]
     }
 }
 

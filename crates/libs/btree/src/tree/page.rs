@@ -10,7 +10,7 @@ pub type PageId = u32;
 pub enum Page {
     /// Rows, in the order of their keys.
     Leaf(Leaf),
-    /// The way down to them.
+    /// Separator keys and children.
     Inner(Inner),
 }
 
@@ -25,18 +25,18 @@ pub struct Leaf {
     pub next: Option<PageId>,
 }
 
-/// The way down.
+/// An inner page: separator keys and children.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Inner {
-    /// Ascending: whatever is in the child before a key is smaller, whatever is in the child after
-    /// it is not.
+    /// The separator keys, ascending. All keys in the child before a separator are smaller than it, and none in the
+    /// child after it is.
     pub keys: Vec<u128>,
     /// One more than there are keys.
     pub children: Vec<PageId>,
 }
 
 impl Page {
-    /// How many keys it has.
+    /// Its keys.
     pub fn keys(&self) -> &[u128] {
         match self {
             Page::Leaf(leaf) => &leaf.keys,
@@ -49,9 +49,8 @@ impl Page {
         matches!(self, Page::Leaf(_))
     }
 
-    /// What it adds to the digest of its tree: the sum of what its cells add, so that a row more is
-    /// one addition.
-    pub(super) fn weight(&self, id: PageId) -> u64 {
+    /// The page's share of the tree's digest. It is a sum over the cells, so inserting a row costs one addition.
+    pub(super) fn digest(&self, id: PageId) -> u64 {
         match self {
             Page::Leaf(leaf) => {
                 let rows = leaf.keys.iter().zip(&leaf.rows);

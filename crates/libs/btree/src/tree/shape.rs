@@ -3,7 +3,7 @@
 /// Bytes at the beginning of each page: its kind, how many cells it has, its right neighbour.
 pub const HEADER_BYTES: u32 = 12;
 
-/// Bytes that a cell has beside key, row or child: its place in the page, and its length.
+/// The overhead of a cell, in bytes: its offset in the page and its length.
 pub const CELL_BYTES: u32 = 4;
 
 /// Bytes of a page's number.
@@ -60,8 +60,8 @@ pub enum ShapeError {
 pub const PAGE_BYTES_MAX: u32 = 1 << 20;
 
 impl Shape {
-    /// Pages of so many bytes, keys of 8 or 16, and rows of so many bytes beside their key; a row of
-    /// none is a reference that stands in the cell.
+    /// Pages of `page_bytes`, keys of 8 or 16 bytes, and rows of `row_bytes` without their key. With rows of 0 bytes,
+    /// the cell holds only a reference.
     ///
     /// # Errors
     /// When a page would hold fewer than two rows, or an inner page fewer than two keys.
@@ -94,8 +94,7 @@ impl Shape {
         self.key_bytes
     }
 
-    /// Bytes of a row with its key, as one would write it down: what any store has to write at
-    /// least.
+    /// The bytes of a row with its key: the least that any store has to write.
     pub fn record_bytes(&self) -> u32 {
         self.key_bytes.saturating_add(self.row_bytes)
     }
@@ -137,16 +136,16 @@ impl Shape {
 pub enum Split {
     /// In the middle, always: Bayer and McCreight's.
     Middle,
-    /// In the middle; but the last page of a level stays as full as [`Policy::fill_percent`] says, and
-    /// what is left begins a page. PostgreSQL's (`nbtsplitloc.c`), which leaves 90 per cent.
+    /// In the middle, except for the last page of a level. That stays as full as [`Policy::fill_percent`] says, and the
+    /// rest goes to a new page. PostgreSQL does this (`nbtsplitloc.c`), with 90 per cent.
     Edge,
-    /// What stands last in the whole tree begins a page, and the full one stays as it is. Elsewhere up
-    /// to three neighbours first share what they have, and become one page more only when all are
-    /// full. SQLite's (`balance_quick`, `balance_nonroot`), after the B*-tree.
+    /// A key at the very end of the tree starts a new page, and the full page stays as it is. Elsewhere up to three
+    /// siblings first redistribute their entries, and a page is added only when all are full. SQLite does this
+    /// (`balance_quick`, `balance_nonroot`), after the B*-tree.
     Shared,
-    /// Up to three neighbours share, whatever stands last: they are filled to the brim from the left,
-    /// and what is left for the last is evened out from the right, two pages at a time. SQLite's for an
-    /// index and a table WITHOUT ROWID, for which `balance_quick` is not there.
+    /// Up to three siblings redistribute their entries, also at the end of the tree. They are filled completely from
+    /// the left, and then evened out from the right, two pages at a time. SQLite does this for an index and for a table
+    /// WITHOUT ROWID, where `balance_quick` does not apply.
     Packed,
 }
 
@@ -160,13 +159,12 @@ pub struct Policy {
 }
 
 impl Policy {
-    /// This split, with pages filled to the brim at the right edge.
+    /// A policy with this split and a fill factor of 100 per cent.
     pub const fn full(split: Split) -> Policy {
         Policy { split, fill_percent: 100 }
     }
 
-    /// How many of `most` units a page keeps that is left behind at the right edge: no fewer than
-    /// half.
+    /// How many of its `most` entries a page at the right edge keeps when a new page follows it: at least half.
     pub(super) fn kept(&self, most: usize) -> usize {
         let percent = usize::from(self.fill_percent.clamp(50, 100));
         (most * percent / 100).max(most.div_ceil(2))

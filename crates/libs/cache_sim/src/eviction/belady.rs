@@ -1,26 +1,25 @@
-//! Belady's MIN: what will not be used for the longest time goes, be it what came just now.
+//! Belady's MIN: evicts the object whose next use is furthest away, even if that object has just arrived.
 //!
-//! It needs to know the requests to come, so no cache can run it, and none does better where all
-//! objects have one size. Where sizes differ it is a good guess and no bound: to find the best is then
-//! NP-hard.
+//! It needs to know the future requests, so no real cache can run it. It is optimal if all objects have the same size.
+//! If sizes differ, it is a good heuristic but no bound: the optimum is then NP-hard.
 //!
 //! Source: Belady, “A study of replacement algorithms for a virtual-storage computer”, IBM Systems
 //! Journal 5(2), 1966.
 
 use super::Key;
 
-/// Of each request, the place of the next one for the same object, or none.
+/// For each request, the index of the next request for the same object, if there is one.
 ///
-/// Of keys below `keys`. A request's place is its number from 0.
+/// Requests are indexed from 0.
 pub struct Future {
     next: Vec<u32>,
 }
 
-/// The place of no request.
+/// The index that means “never requested again”.
 const NEVER: u32 = u32::MAX;
 
 impl Future {
-    /// Looks ahead through all requests.
+    /// Computes it from all requests. Their keys are below `keys`.
     pub fn of(requests: &[Key], keys: u32) -> Future {
         let mut seen = vec![NEVER; keys as usize];
         let mut next = vec![NEVER; requests.len()];
@@ -31,8 +30,8 @@ impl Future {
     }
 }
 
-/// Runs the requests of which `future` knows through a cache with room for `capacity`, and tells the
-/// place of each hit. `size` gives the size of a key.
+/// Replays the requests through a cache of `capacity`, and calls `hit` with the index of each hit. `future` must be
+/// that of the same requests, and `size` gives the size of a key.
 pub fn run(
     requests: &[Key],
     future: &Future,
@@ -40,9 +39,9 @@ pub fn run(
     size: impl Fn(Key) -> u32,
     mut hit: impl FnMut(usize),
 ) {
-    // An object that is held is known by the place of its next request. One that is never asked for
-    // again need not be held at all.
-    let mut held = Places::new(requests.len());
+    // A cached object is represented by the index of its next request. An object that is never requested again is not
+    // cached.
+    let mut held = IndexSet::new(requests.len());
     let mut used = 0;
     for (at, &key) in requests.iter().enumerate() {
         let size_here = u64::from(size(key));
@@ -63,54 +62,54 @@ pub fn run(
     }
 }
 
-/// A set of places, of which the last is found at once: a bit for each, and above every 64 words one
-/// that says which of them are not empty.
-struct Places {
+/// A set of indices with a fast maximum: a bitmap, with a summary word above every 64 words that marks the non-empty
+/// ones.
+struct IndexSet {
     levels: Vec<Vec<u64>>,
 }
 
-impl Places {
-    fn new(places: usize) -> Places {
-        let mut levels = vec![vec![0; places.div_ceil(64).max(1)]];
+impl IndexSet {
+    fn new(len: usize) -> IndexSet {
+        let mut levels = vec![vec![0; len.div_ceil(64).max(1)]];
         while let Some(below) = levels.last().filter(|level| level.len() > 1) {
             levels.push(vec![0; below.len().div_ceil(64)]);
         }
-        Places { levels }
+        IndexSet { levels }
     }
 
-    fn insert(&mut self, mut place: usize) {
+    fn insert(&mut self, mut index: usize) {
         for level in &mut self.levels {
-            let word = &mut level[place / 64];
+            let word = &mut level[index / 64];
             let was_empty = *word == 0;
-            *word |= 1 << (place % 64);
+            *word |= 1 << (index % 64);
             if !was_empty {
                 return;
             }
-            place /= 64;
+            index /= 64;
         }
     }
 
     /// Returns whether it was there.
-    fn remove(&mut self, place: usize) -> bool {
-        let was_there = self.levels[0][place / 64] >> (place % 64) & 1 == 1;
-        let mut place = place;
+    fn remove(&mut self, index: usize) -> bool {
+        let was_there = self.levels[0][index / 64] >> (index % 64) & 1 == 1;
+        let mut index = index;
         for level in &mut self.levels {
-            let word = &mut level[place / 64];
-            *word &= !(1 << (place % 64));
+            let word = &mut level[index / 64];
+            *word &= !(1 << (index % 64));
             if *word != 0 {
                 break;
             }
-            place /= 64;
+            index /= 64;
         }
         was_there
     }
 
     fn last(&self) -> Option<usize> {
-        let mut place = 0;
+        let mut index = 0;
         for level in self.levels.iter().rev() {
-            let word = level[place];
-            place = place * 64 + word.checked_ilog2()? as usize;
+            let word = level[index];
+            index = index * 64 + word.checked_ilog2()? as usize;
         }
-        Some(place)
+        Some(index)
     }
 }

@@ -1,10 +1,10 @@
-//! First in, first out: what came first goes, however often it is used.
+//! First in, first out: evicts the oldest object, however often it is used.
 
 use super::lists::Lists;
 use super::lru::insert_newest;
 use super::{Evict, Key, Part};
 
-/// A cache that gives up what came first.
+/// A FIFO cache.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Fifo {
     capacity: u64,

@@ -1,19 +1,19 @@
-//! How often everything was asked for lately.
+//! The recent request frequency of every key.
 
 use std::hash::{Hash, Hasher};
 
 use super::Key;
 
-/// Counts to fifteen, each key its requests, and halves all counts now and then.
+/// Counts the requests for each key up to fifteen, and halves all counts periodically.
 ///
-/// TinyLFU keeps such counts in a sketch, since a cache cannot keep one for every key that there is.
-/// Here keys are numbered, so each has a count of its own, and what a sketch mixes up is left out.
+/// TinyLFU keeps these counts in a sketch, because a cache cannot keep one for every possible key. Here keys are
+/// numbered, so each has its own counter, and the sketch's collisions are left out.
 #[derive(Clone, Debug)]
 pub(super) struct Frequencies {
     counts: Vec<Count>,
-    /// How often all counts were halved. A key's own are made up for when it is looked at.
+    /// How often all counts were halved. The halvings are applied to a key lazily, when it is accessed.
     halvings: u16,
-    /// How many requests the counts stand for: halved with them.
+    /// The number of requests that the counts represent. It is halved with them.
     requests: u64,
 }
 
@@ -31,7 +31,7 @@ impl Frequencies {
         Frequencies { counts: vec![Count::default(); keys as usize], halvings: 0, requests: 0 }
     }
 
-    /// How often a key was asked for lately.
+    /// The recent request frequency of a key.
     pub fn of(&self, key: Key) -> u8 {
         self.now(self.counts[key as usize])
     }
@@ -40,8 +40,8 @@ impl Frequencies {
         count.count.checked_shr(u32::from(self.halvings - count.halvings)).unwrap_or(0)
     }
 
-    /// Counts a request. Once the counts stand for `period` of them, all are halved, and so is what
-    /// they stand for: from then on it takes half a period.
+    /// Counts a request. Once the counts represent `period` requests, they and that number are halved. So later
+    /// halvings come every half period.
     pub fn count(&mut self, key: Key, period: u64) {
         let count = (self.of(key) + 1).min(COUNT_MAX);
         self.counts[key as usize] = Count { count, halvings: self.halvings };
@@ -63,7 +63,7 @@ impl Frequencies {
     }
 }
 
-/// What it says of keys is all there is to it, and not when it was last made up for.
+/// Compares the current counts, whether or not their lazy halvings have been applied.
 impl PartialEq for Frequencies {
     fn eq(&self, other: &Frequencies) -> bool {
         let ours = self.counts.iter().map(|&count| self.now(count));

@@ -1,15 +1,15 @@
-//! Least frequently used: what was used least since it came goes, and of those the one that was not
-//! used for the longest time.
+//! Least frequently used: evicts the object with the fewest uses since its insertion. Among equals it evicts the least
+//! recently used one.
 //!
-//! Uses are counted while an object is there and forgotten when it goes. What was popular once stays
-//! for long.
+//! Uses are counted while an object is cached, and forgotten on eviction. An object that was once popular stays for a
+//! long time.
 
 use std::hash::{Hash, Hasher};
 
 use super::lists::Lists;
 use super::{Evict, Key, Part};
 
-/// A cache that gives up what was used least since it came.
+/// An LFU cache.
 ///
 /// One list has everything by uses, and among equals by last use. Equals form a group that knows its
 /// last member. A use moves an object to the end of the next group: so everything takes constant time,
@@ -18,9 +18,9 @@ use super::{Evict, Key, Part};
 pub struct Lfu {
     capacity: u64,
     held: Lists<1>,
-    /// How often each object was used since it came, its arrival counted; 0 if it is not there.
+    /// Each object's uses since its insertion, which counts as one. 0 if it is not cached.
     uses: Vec<u32>,
-    /// The group of each object that is there.
+    /// The group of each cached object.
     group: Vec<u32>,
     /// Of each group, the member that was used last.
     last: Vec<Key>,

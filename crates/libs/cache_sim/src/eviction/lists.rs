@@ -1,14 +1,14 @@
-//! A few lists through one array: a key is in one of them or in none, and leaves it at once.
+//! A few intrusive doubly linked lists in one array. A key is in at most one list, and is removed in constant time.
 
 use super::{Key, Part};
 
 /// `N` lists of the same keys, each from its newest to its oldest.
 ///
-/// A list is a ring through a node of its own, so that linking asks no questions. Keys that are in
-/// no list are all alike, whatever happened to them, so that equal lists are equal values.
+/// Each list is circular with a sentinel node, so linking needs no special cases. The node of a key that is in no list
+/// is reset, so equal lists are equal values.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Lists<const N: usize> {
-    /// The lists' own nodes, and then one for each key.
+    /// The sentinel nodes, and then one node for each key.
     nodes: Vec<Node>,
     sums: [Sum; N],
 }
@@ -28,16 +28,16 @@ struct Sum {
     size: u64,
 }
 
-/// Where a key is that is in no list.
-const NOWHERE: u8 = u8::MAX;
+/// The list number of a key that is in no list.
+const NO_LIST: u8 = u8::MAX;
 
 impl Node {
-    const LOOSE: Node = Node { newer: 0, older: 0, size: 0, list: NOWHERE, mark: 0 };
+    const UNLINKED: Node = Node { newer: 0, older: 0, size: 0, list: NO_LIST, mark: 0 };
 }
 
 impl<const N: usize> Lists<N> {
     pub fn new(keys: u32) -> Lists<N> {
-        let mut nodes = vec![Node::LOOSE; N + keys as usize];
+        let mut nodes = vec![Node::UNLINKED; N + keys as usize];
         for (at, node) in (0..).zip(&mut nodes[..N]) {
             (node.newer, node.older) = (at, at);
         }
@@ -51,15 +51,15 @@ impl<const N: usize> Lists<N> {
     /// The list in which a key is.
     pub fn list(&self, key: Key) -> Option<usize> {
         let list = self.node(key).list;
-        (list != NOWHERE).then_some(usize::from(list))
+        (list != NO_LIST).then_some(usize::from(list))
     }
 
-    /// The size that a key came with.
+    /// The size with which a key was inserted.
     pub fn size(&self, key: Key) -> u32 {
         self.node(key).size
     }
 
-    /// A small number that goes with a key while it is in a list: 0 when it comes.
+    /// A small number that is stored with a key while it is in a list. It starts at 0.
     pub fn mark(&self, key: Key) -> u8 {
         self.node(key).mark
     }
@@ -83,7 +83,7 @@ impl<const N: usize> Lists<N> {
         self.link(list, list as u32, key, size);
     }
 
-    /// Puts a key that is in no list in as the next newer one to another.
+    /// Inserts a key that is in no list as the next newer one after `other`.
     pub fn push_above(&mut self, other: Key, key: Key, size: u32) {
         let list = usize::from(self.node(other).list);
         let newer = self.node(other).newer;
@@ -96,12 +96,12 @@ impl<const N: usize> Lists<N> {
         self.link(list, newer, key, size);
     }
 
-    /// Links a key in below the node at `newer`. In a ring, what is below a list's own node is its
-    /// newest key.
+    /// Links a key in as the next older one of the node at `newer`. If that node is the sentinel, the key becomes the
+    /// newest.
     fn link(&mut self, list: usize, newer: u32, key: Key, size: u32) {
         let at = N as u32 + key;
         let older = self.nodes[newer as usize].older;
-        debug_assert_eq!(self.nodes[at as usize].list, NOWHERE);
+        debug_assert_eq!(self.nodes[at as usize].list, NO_LIST);
         self.nodes[at as usize] = Node { newer, older, size, list: list as u8, mark: 0 };
         self.nodes[newer as usize].older = at;
         self.nodes[older as usize].newer = at;
@@ -111,8 +111,8 @@ impl<const N: usize> Lists<N> {
 
     /// Takes a key out of its list. Returns whether it was in one.
     pub fn remove(&mut self, key: Key) -> bool {
-        let node = std::mem::replace(&mut self.nodes[N + key as usize], Node::LOOSE);
-        if node.list == NOWHERE {
+        let node = std::mem::replace(&mut self.nodes[N + key as usize], Node::UNLINKED);
+        if node.list == NO_LIST {
             return false;
         }
         self.nodes[node.newer as usize].older = node.older;

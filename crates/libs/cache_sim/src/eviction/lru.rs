@@ -1,11 +1,11 @@
-//! Least recently used: what was not used for the longest time goes.
+//! Least recently used: evicts the object that has not been used for the longest time.
 //!
-//! One scan through more objects than fit throws everything out that was there before it.
+//! One scan through more objects than fit evicts everything that was cached before it.
 
 use super::lists::Lists;
 use super::{Evict, Key, Part};
 
-/// A cache that gives up what was not used for the longest time.
+/// An LRU cache.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Lru {
     capacity: u64,
@@ -47,7 +47,7 @@ impl Evict for Lru {
     }
 }
 
-/// Puts a key in as the newest of a cache that is one list, of which the oldest go.
+/// Inserts a key as the newest of a single-list cache, and evicts the oldest keys to make room.
 pub(super) fn insert_newest(
     held: &mut Lists<1>,
     capacity: u64,

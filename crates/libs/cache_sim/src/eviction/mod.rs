@@ -1,14 +1,12 @@
-//! What a full cache gives up: one file a policy.
+//! Eviction policies, one in each file.
 //!
-//! A cache has room for so much, and each policy guesses in its own way what will not be asked for
-//! again: [`Lru`] what was not used for the longest time, [`Fifo`] what came first, [`Lfu`] what was
-//! used least, [`S3Fifo`] what was not used again soon after it came, and [`WTinyLfu`] whichever of
-//! two was asked for less often lately. [`belady`] knows the future, which no cache does: it says how
-//! much there is to gain.
+//! Each policy predicts in its own way which object will not be requested again. [`Lru`] evicts the least recently used
+//! object, [`Fifo`] the oldest, and [`Lfu`] the least frequently used. [`S3Fifo`] evicts objects that were not reused
+//! soon after their insertion. [`WTinyLfu`] evicts the less frequently requested of two candidates. [`belady`] knows
+//! the future, which no real cache does: it shows how much there is to gain.
 //!
-//! Keys are numbered from 0, so everything about a key stands in an array at its number. A cache's
-//! value depends on nothing but what it holds and remembers, so equal caches behave alike from then
-//! on: a search may keep one inside its state.
+//! Keys are numbered from 0, so a key's state is in arrays that the key indexes. A cache's value depends only on its
+//! contents and its metadata. So equal caches behave alike from then on, and a model checker may keep one in its state.
 
 pub mod belady;
 mod fifo;
@@ -34,20 +32,20 @@ pub type Key = u32;
 ///
 /// Sizes are in the unit of the capacity. A cache of so many objects gives each the size 1.
 pub trait Evict {
-    /// An empty cache with room for `capacity`, to which objects numbered below `keys` may come.
+    /// An empty cache of `capacity`, for objects with keys below `keys`.
     fn new(capacity: u64, keys: u32) -> Self;
 
-    /// Whether the cache holds an object. Asking is no use of it.
+    /// Whether the cache holds an object. This does not count as a use.
     fn contains(&self, key: Key) -> bool;
 
-    /// Uses an object: true is a hit. Of an object that is not there, nothing is noted.
+    /// Uses an object, and returns true on a hit. A miss changes nothing.
     fn touch(&mut self, key: Key) -> bool;
 
-    /// Puts an object in after a miss, and tells of each that has to go for it. An object that is
-    /// there already is replaced, which is no eviction.
+    /// Inserts an object after a miss, and calls `evicted` for each object that is evicted for it. An object that is
+    /// already cached is replaced, which is not an eviction.
     ///
-    /// Returns whether the object is there now: one larger than the cache never is, and one that its
-    /// policy turns away is told as evicted.
+    /// Returns whether the object is now cached. One that is larger than the cache never is. One that the policy does
+    /// not admit is reported as evicted.
     fn insert(&mut self, key: Key, size: u32, evicted: impl FnMut(Key)) -> bool;
 
     /// Takes an object out, as a purge does. Returns whether it was there.
@@ -56,20 +54,20 @@ pub trait Evict {
     /// How much the objects take up: never more than the capacity.
     fn used(&self) -> u64;
 
-    /// What the cache holds, part by part. Within a part, what would go first stands last.
+    /// The cache's contents by segment. Within a segment, the next object to be evicted is last.
     fn parts(&self) -> Vec<Part>;
 }
 
-/// A part of a cache: most policies keep newcomers apart from what has proved itself.
+/// A segment of a cache. Some policies keep new objects apart from those that were reused.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Part {
     /// What the policy's source calls it.
     pub name: &'static str,
-    /// What is in it: what would go first stands last.
+    /// Its keys. The next one to be evicted is last.
     pub keys: Vec<Key>,
 }
 
-/// How a cache chooses what to give up.
+/// An eviction policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Policy {
     /// Least recently used.
@@ -130,7 +128,7 @@ macro_rules! each {
 }
 
 impl Cache {
-    /// An empty cache with room for `capacity`, to which objects numbered below `keys` may come.
+    /// An empty cache of `capacity`, for objects with keys below `keys`.
     pub fn new(policy: Policy, capacity: u64, keys: u32) -> Cache {
         match policy {
             Policy::Lru => Cache::Lru(Lru::new(capacity, keys)),

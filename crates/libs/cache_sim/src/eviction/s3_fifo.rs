@@ -1,9 +1,9 @@
 //! S3-FIFO: three queues, and no list that every use has to reorder.
 //!
-//! Most objects are asked for once within a cache's memory. So newcomers go through a *small* queue
-//! of a tenth of the room: who was not used again by its end leaves, and only its name goes through a
-//! *ghost* queue. Who was used again there, or is asked for again while its name is remembered, goes
-//! to the *main* queue, in which each use buys a further round.
+//! Most objects are requested only once while they are cached. So new objects enter a *small* queue with a tenth of the
+//! capacity. An object that was not reused often enough by the end of that queue is evicted, and only its key enters a
+//! *ghost* queue. The other objects move to the *main* queue, and so does an object that is requested while its key is
+//! a ghost. In the main queue, each use earns one reinsertion.
 //!
 //! Source: Yang, Zhang, Qiu, Yue and Rashmi, “FIFO queues are all you need for cache eviction”, SOSP
 //! 2023, algorithm 1.
@@ -24,24 +24,24 @@ const USES_SMALL: u8 = 1;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct S3Fifo {
     capacity: u64,
-    /// The small and the main queue, and the names of those that left the small one.
+    /// The small queue, the main queue, and the ghost keys of objects that were evicted from the small one.
     queues: Lists<3>,
-    /// Nothing has been given up yet.
+    /// Nothing has been evicted yet.
     is_filling: bool,
 }
 
 impl S3Fifo {
-    /// What the small queue is meant to take up.
+    /// The target size of the small queue.
     fn small(&self) -> u64 {
         (self.capacity / 10).max(1)
     }
 
-    /// What the main queue is meant to take up, and as much the objects whose names are remembered.
+    /// The target size of the main queue. It also limits the sizes of the ghosts.
     fn main(&self) -> u64 {
         self.capacity.saturating_sub(self.small())
     }
 
-    /// Gives one object up, or moves those on that have earned it: all may have been used again.
+    /// Evicts one object. It may only promote objects instead, if all in the small queue were reused.
     fn evict(&mut self, evicted: &mut impl FnMut(Key)) {
         if self.queues.total(MAIN) > self.main() || self.queues.count(SMALL) == 0 {
             self.evict_main(evicted);
@@ -110,15 +110,15 @@ impl Evict for S3Fifo {
             self.is_filling = false;
             self.evict(&mut evicted);
         }
-        // At first the main queue takes what the small one has no room for, as the authors' own
-        // program does: else the first objects would have to leave with the main queue empty.
+        // While the cache fills, the main queue takes the small queue's overflow, as in the authors' own program.
+        // Otherwise the first objects would be evicted while the main queue is empty.
         is_known |= self.is_filling && self.queues.total(SMALL) >= self.small();
         self.queues.push(if is_known { MAIN } else { SMALL }, key, size);
         true
     }
 
     fn remove(&mut self, key: Key) -> bool {
-        // A name that is remembered is no object.
+        // A ghost is not a cached object.
         self.contains(key) && self.queues.remove(key)
     }
 

@@ -1,9 +1,8 @@
-//! W-TinyLFU: who comes in has to be asked for more often than who would have to go.
+//! W-TinyLFU: an object is admitted only if it is requested more often than the one that it would evict.
 //!
-//! Newcomers go through a *window*, a small LRU cache, in which a burst finds its place. An object
-//! that has to leave it meets the main cache's next victim, and the one that was asked for more
-//! often lately stays. The main cache is a segmented LRU: used again *on probation*, an object is
-//! *protected*.
+//! New objects enter a *window*, a small LRU cache that absorbs bursts. An object that leaves the window is compared
+//! with the main cache's next victim, and the one with the higher recent frequency stays. The main cache is a segmented
+//! LRU: an object that is reused *on probation* becomes *protected*.
 //!
 //! Source: Einziger, Friedman and Manes, “TinyLFU: a highly efficient cache admission policy”, ACM
 //! Transactions on Storage 13(4), 2017, with its sizes: a window of a hundredth, four fifths of the
@@ -44,24 +43,24 @@ impl WTinyLfu {
         self.frequencies.count(key, (self.capacity / size).saturating_mul(10));
     }
 
-    /// Moves the oldest of the window on until it has its size. Those that moved compete for their
-    /// place where there is none; for what the window still lacks, the main cache gives way.
-    fn settle(&mut self, evicted: &mut impl FnMut(Key)) {
+    /// Moves the window's oldest objects to probation until the window has its size. If the cache is full, each
+    /// competes with the next victim. If the cache is then still too full, the main cache evicts more.
+    fn rebalance(&mut self, evicted: &mut impl FnMut(Key)) {
         while self.held.total(WINDOW) > self.window() {
             let Some(candidate) = self.held.oldest(WINDOW) else { break };
             self.held.move_to(PROBATION, candidate);
             while self.used() > self.capacity && self.contains(candidate) {
                 let victim = self.victim().filter(|&victim| self.is_rarer(victim, candidate));
-                self.give_up(victim.unwrap_or(candidate), evicted);
+                self.evict(victim.unwrap_or(candidate), evicted);
             }
         }
         while self.used() > self.capacity {
             let Some(victim) = self.victim() else { break };
-            self.give_up(victim, evicted);
+            self.evict(victim, evicted);
         }
     }
 
-    /// What the main cache would give up next.
+    /// The object that the main cache would evict next.
     fn victim(&self) -> Option<Key> {
         self.held.oldest(PROBATION).or(self.held.oldest(PROTECTED))
     }
@@ -70,7 +69,7 @@ impl WTinyLfu {
         self.frequencies.of(key) < self.frequencies.of(than)
     }
 
-    fn give_up(&mut self, key: Key, evicted: &mut impl FnMut(Key)) {
+    fn evict(&mut self, key: Key, evicted: &mut impl FnMut(Key)) {
         self.held.remove(key);
         evicted(key);
     }
@@ -103,7 +102,7 @@ impl Evict for WTinyLfu {
             return false;
         }
         self.held.push(WINDOW, key, size);
-        self.settle(&mut evicted);
+        self.rebalance(&mut evicted);
         self.contains(key)
     }
 

@@ -1,7 +1,7 @@
 //! Lines of access logs whose fields have no names.
 //!
-//! The request is found by its look, wherever it stands. The fields around it tell which server wrote
-//! the line, and so where status and size are.
+//! The request is recognised by its shape, at any position. The fields around it show which server wrote the line, and
+//! so where status and size are.
 
 use super::line::{Broken, Fields, request_line, status};
 use tables::cells::Word;
@@ -126,8 +126,8 @@ fn size_among(words: &[Word]) -> Option<u64> {
     }
 }
 
-/// The site that was asked, where several write one log. It is not to be confused with the name of
-/// a client or a user, which stand three fields and one field before the time.
+/// The virtual host, if several sites share one log. It must not be confused with the name of the client or the user,
+/// which are three fields and one field before the time.
 fn virtual_host<'a>(before: &[Word<'a>]) -> &'a [u8] {
     // Most logs have only client, identity, user and time here.
     if matches!(before, [_, identity, _, time] if identity.text == b"-" && time.opening.is_some()) {

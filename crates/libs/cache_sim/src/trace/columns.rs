@@ -20,7 +20,7 @@ pub(super) struct Layout {
     /// The line that named the columns, and how many it named.
     pub header: Vec<u8>,
     width: usize,
-    pub said: String,
+    pub description: String,
 }
 
 impl Columns {
@@ -31,7 +31,10 @@ impl Columns {
             separator: None,
             header: Vec::new(),
             width: places.iter().flatten().max().map_or(0, |last| last + 1),
-            said: fields::said("given", places.map(|at| Some(format!("field {}", at? + 1)))),
+            description: fields::describe(
+                "given",
+                places.map(|at| Some(format!("field {}", at? + 1))),
+            ),
         });
         Columns { splitters: Separator::ALL.iter().copied().map(Cells::new).collect(), layout }
     }
@@ -48,7 +51,7 @@ impl Columns {
         self.layout = layout.map(|layout| Layout { separator: None, ..layout });
     }
 
-    /// Takes a line for the header, if it is one. One known name is enough for a first line.
+    /// Uses a line as the header, if it is one. One known name is enough for a first line.
     pub fn head(&mut self, line: &[u8], is_first: bool, format: &Format) -> bool {
         let found = Separator::ALL.iter().find_map(|&separator| {
             let cells = self.split(separator, line);
@@ -65,7 +68,7 @@ impl Columns {
         found.map(|layout| self.layout = Some(layout)).is_some()
     }
 
-    /// Takes a comment for the header, if there is none yet and its names fit the first row.
+    /// Uses a comment as the header, if there is none yet and its names fit the first row.
     pub fn try_commented_header(&mut self, comment: &[u8], row: &[u8], format: &Format) {
         for &separator in Separator::ALL {
             if self.layout.is_some() || row.starts_with(b"{") {
@@ -138,7 +141,7 @@ impl Columns {
         if values.iter().flatten().count() < layout.places.iter().flatten().count() {
             return Err(few);
         }
-        Ok((Fields::named(values, separator, cells.count())?, &layout.said))
+        Ok((Fields::named(values, separator, cells.count())?, &layout.description))
     }
 
     /// A line of a trace without a header, and the form that it has.
@@ -170,13 +173,14 @@ impl Layout {
         let is_plain = |at| names.get(at).is_some_and(|name| name.eq_ignore_ascii_case(b"host"));
         places[host]
             .take_if(|at| Some(*at) < time && is_plain(*at) && format.names[host].is_none());
-        let said = fields::said(form, places.map(|at| names.get(at?).map(fields::cited)));
+        let description =
+            fields::describe(form, places.map(|at| names.get(at?).map(fields::cited)));
         let (separator, header) = (Some(names.separator), line.to_vec());
-        Some(Layout { places, separator, header, width: names.count(), said })
+        Some(Layout { places, separator, header, width: names.count(), description })
     }
 }
 
-/// The key's place, the size, and the form.
+/// The key's column, the size, and the form.
 fn trace(cells: &Cells) -> Result<(usize, Option<u64>, &'static str), Broken> {
     let cell = |place| cells.get(place).unwrap_or_default();
     let size = |place| number::whole(cell(place), cells.separator).ok_or(Broken::Size);

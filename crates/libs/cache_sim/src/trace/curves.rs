@@ -1,4 +1,4 @@
-//! What caches of many sizes would make of a log.
+//! Hit-ratio curves: a log replayed through caches of many sizes.
 
 use std::str::FromStr;
 use std::sync::OnceLock;
@@ -10,7 +10,7 @@ use super::recency;
 use crate::eviction::belady::{self, Future};
 use crate::eviction::{Evict, Fifo, Key, Lfu, Lru, Policy, S3Fifo, WTinyLfu};
 
-/// In what a cache's size is given.
+/// The unit of a cache's size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum By {
     /// So many objects, however large.
@@ -19,7 +19,7 @@ pub enum By {
     Bytes,
 }
 
-/// Who is measured.
+/// A policy to measure, or the optimum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Contender {
     /// A cache.
@@ -29,7 +29,7 @@ pub enum Contender {
 }
 
 impl Contender {
-    /// Everybody, MIN last.
+    /// All policies, and MIN last.
     pub const ALL: [Contender; 6] = [
         Contender::Policy(Policy::Lru),
         Contender::Policy(Policy::Fifo),
@@ -57,8 +57,8 @@ impl FromStr for Contender {
     type Err = UnknownPolicy;
 
     fn from_str(name: &str) -> Result<Contender, UnknownPolicy> {
-        let is_it = |who: &Contender| who.name().eq_ignore_ascii_case(name);
-        Contender::ALL.into_iter().find(is_it).ok_or(UnknownPolicy)
+        let has_name = |contender: &Contender| contender.name().eq_ignore_ascii_case(name);
+        Contender::ALL.into_iter().find(has_name).ok_or(UnknownPolicy)
     }
 }
 
@@ -69,7 +69,7 @@ pub struct Point {
     pub capacity: u64,
     /// The share of the requests that it answers, from 0 to 1.
     pub hits: f64,
-    /// The share of the bytes that it answers, every answer being taken for a whole one.
+    /// The byte hit ratio. Every response counts with its object's full size.
     pub bytes: f64,
 }
 
@@ -83,22 +83,22 @@ pub struct Curves {
     /// 32-bit number of bytes.
     unit: u32,
     future: OnceLock<Future>,
-    requests: Whole,
-    bytes: Whole,
+    requests: SampleTotal,
+    bytes: SampleTotal,
 }
 
-/// What there is in a sample, and what there would be in a fair one.
+/// A total of the sample, and its expected value in an unbiased sample.
 #[derive(Clone, Copy)]
-struct Whole {
+struct SampleTotal {
     sampled: f64,
     expected: f64,
 }
 
-impl Whole {
-    /// The share that hits of a sample are of the whole log.
+impl SampleTotal {
+    /// The hit ratio of the whole log, estimated from the hits in the sample.
     ///
-    /// What is asked for most is in a sample with all its requests or with none, and would be a hit in
-    /// any cache. So what a sample has too few or too many of is counted as such hits, as SHARDS does.
+    /// A very popular object is in a sample with all its requests or with none, and would hit in any cache. So the
+    /// difference between the expected and the sampled total is counted as hits, as SHARDS does.
     fn share(self, hits: u64) -> f64 {
         if self.expected == 0.0 {
             return 0.0;
@@ -107,7 +107,7 @@ impl Whole {
     }
 }
 
-/// What came of a run, over the sampled objects.
+/// The hits of a replay, over the sampled objects.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Hits {
     requests: u64,
@@ -125,19 +125,19 @@ impl Curves {
         };
         let size = |bytes: u64| match by {
             By::Objects => 1,
-            // An object without a body has a head that has to be kept.
+            // An object without a body still has headers to store.
             By::Bytes => (bytes.max(1).div_ceil(1 << unit)) as u32,
         };
         let sizes = log.objects.iter().map(|object| size(object.size)).collect();
         let sampled = log.sampled() as f64;
-        let requests = Whole {
+        let requests = SampleTotal {
             sampled: log.requests.len() as f64,
             expected: log.all.requests as f64 / sampled,
         };
         let bytes = log.requests.iter().map(|&key| log.objects[key as usize].size as f64).sum();
         let sent: f64 = log.objects.iter().map(|object| object.sent as f64).sum();
         let fair = if sent > 0.0 { log.all.bytes as f64 / sampled / sent } else { 1.0 };
-        let bytes = Whole { sampled: bytes, expected: bytes * fair };
+        let bytes = SampleTotal { sampled: bytes, expected: bytes * fair };
         Curves { log, by, sizes, unit, future: OnceLock::new(), requests, bytes }
     }
 
@@ -151,8 +151,8 @@ impl Curves {
         self.log
     }
 
-    /// Round sizes, up to the first that holds everything: 1, 2 and 5, 10, 20 and 50, and so on. Below
-    /// a thousandth of everything there is little to see, and in a sample little to go by.
+    /// Round sizes up to the first that holds everything: 1, 2, 5, 10, 20, 50 and so on. They start at a thousandth of
+    /// the total, because smaller caches show little and a sample has too little data for them.
     pub fn capacities(&self) -> Vec<u64> {
         let all = match self.by {
             By::Objects => self.log.objects(),
@@ -171,40 +171,42 @@ impl Curves {
         capacities
     }
 
-    /// Runs the log through caches of these sizes, and tells of each when it is done.
-    pub fn measure(&self, who: Contender, capacities: &[u64], mut tell: impl FnMut(Point)) {
-        if who == Contender::Policy(Policy::Lru) {
-            return self.measure_lru(capacities, &mut tell);
+    /// Replays the log through caches of these sizes, and calls `report` with each result when it is ready.
+    pub fn measure(&self, contender: Contender, capacities: &[u64], mut report: impl FnMut(Point)) {
+        if contender == Contender::Policy(Policy::Lru) {
+            return self.measure_lru(capacities, &mut report);
         }
         for &capacity in capacities {
-            tell(self.point(capacity, self.run(who, capacity)));
+            report(self.point(capacity, self.run(contender, capacity)));
         }
     }
 
-    /// All sizes in one pass, but for those that are too small for some object: such a one never comes
-    /// in and so drives nothing out, which a stack distance does not know of.
-    fn measure_lru(&self, capacities: &[u64], tell: &mut impl FnMut(Point)) {
+    /// Measures all sizes in one pass, except those that are smaller than some object. Such an object is never cached
+    /// and evicts nothing, which a stack distance does not model.
+    fn measure_lru(&self, capacities: &[u64], report: &mut impl FnMut(Point)) {
         let largest = u64::from(self.sizes.iter().copied().max().unwrap_or(0));
-        let rooms: Vec<u64> = capacities.iter().map(|&capacity| self.room(capacity)).collect();
+        let sampled_capacities: Vec<u64> =
+            capacities.iter().map(|&capacity| self.room(capacity)).collect();
         let mut hits = vec![Hits::default(); capacities.len()];
-        if rooms.iter().any(|&room| room >= largest) {
+        if sampled_capacities.iter().any(|&room| room >= largest) {
             recency::distances(&self.log.requests, &self.sizes, |key, distance| {
-                for (hits, _) in hits.iter_mut().zip(&rooms).filter(|(_, room)| distance <= **room)
+                for (hits, _) in
+                    hits.iter_mut().zip(&sampled_capacities).filter(|(_, room)| distance <= **room)
                 {
                     hits.count(self, key);
                 }
             });
         }
-        for ((&capacity, room), hits) in capacities.iter().zip(rooms).zip(hits) {
-            let is_told = room >= largest;
-            let hits = if is_told { hits } else { self.replay::<Lru>(room) };
-            tell(self.point(capacity, hits));
+        for ((&capacity, room), hits) in capacities.iter().zip(sampled_capacities).zip(hits) {
+            let fits_all = room >= largest;
+            let hits = if fits_all { hits } else { self.replay::<Lru>(room) };
+            report(self.point(capacity, hits));
         }
     }
 
-    pub(super) fn run(&self, who: Contender, capacity: u64) -> Hits {
+    pub(super) fn run(&self, contender: Contender, capacity: u64) -> Hits {
         let room = self.room(capacity);
-        match who {
+        match contender {
             Contender::Policy(Policy::Lru) => self.replay::<Lru>(room),
             Contender::Policy(Policy::Fifo) => self.replay::<Fifo>(room),
             Contender::Policy(Policy::Lfu) => self.replay::<Lfu>(room),

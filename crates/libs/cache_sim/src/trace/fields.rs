@@ -8,7 +8,7 @@ use super::template::Template;
 use tables::cells::words;
 use tables::{Column, plain, quoted};
 
-/// What a field of a log is good for.
+/// The meaning of a log's field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Role {
     Key,
@@ -155,15 +155,15 @@ pub(super) fn has_address<T>(fields: &ByRole<T>) -> bool {
     fields[Role::Key as usize].is_some() || fields[Role::Request as usize].is_some()
 }
 
-/// What was taken for what.
-pub(super) fn said(form: &str, names: ByRole<String>) -> String {
+/// Describes which field was used for which role.
+pub(super) fn describe(form: &str, names: ByRole<String>) -> String {
     let taken = ROLES.iter().zip(names).filter(|((role, ..), _)| *role != Role::Time);
     let taken =
         taken.filter_map(|((_, what, _), name)| Some([what, " from ", name?.as_str()].concat()));
     [form, ": ", &taken.collect::<Vec<_>>().join(", ")].concat()
 }
 
-/// A field's name as [`said`] takes it.
+/// A field's name in quotes, for [`describe`].
 pub(super) fn cited(name: &[u8]) -> String {
     quoted(&String::from_utf8_lossy(name))
 }

@@ -24,7 +24,7 @@ pub(super) const WRAPPERS: [&[u8]; 6] =
     [b"log", b"message", b"MESSAGE", b"textPayload", b"@message", b"_raw"];
 
 /// Takes the path and the value of a field.
-type Show<'a> = &'a mut dyn FnMut(&[u8], &[u8]);
+type Visitor<'a> = &'a mut dyn FnMut(&[u8], &[u8]);
 
 /// The fields of the last line that have a role.
 #[derive(Default)]
@@ -112,27 +112,30 @@ impl Labelled {
         self.best.each_ref().map(|field| Some(&*field.as_ref()?.value))
     }
 
-    pub fn said(&self, form: &str) -> String {
-        fields::said(form, self.best.each_ref().map(|one| Some(fields::cited(&one.as_ref()?.name))))
+    pub fn describe(&self, form: &str) -> String {
+        fields::describe(
+            form,
+            self.best.each_ref().map(|one| Some(fields::cited(&one.as_ref()?.name))),
+        )
     }
 }
 
 /// Shows each text and number in an object of JSON, and lists of texts if they are wanted; false if it is no JSON.
-pub(super) fn each_json_field(text: &[u8], with_lists: bool, show: Show<'_>) -> bool {
+pub(super) fn each_json_field(text: &[u8], with_lists: bool, visit: Visitor<'_>) -> bool {
     let mut parse = |text: &str| {
         let value: Result<_, hifijson::Error> = SliceLexer::new(text.as_bytes())
             .exactly_one(SliceLexer::ws_peek, |next, lexer| parse_bounded(DEPTH_MAX, next, lexer));
-        value.map(|value| walk(&mut Vec::new(), &value, with_lists, show)).is_ok()
+        value.map(|value| walk(&mut Vec::new(), &value, with_lists, visit)).is_ok()
     };
     // Without `escape=json`, nginx writes `\x22`, which JSON does not have.
     let text = String::from_utf8_lossy(text);
     parse(&text) || parse(&text.replace("\\x", "\\u00"))
 }
 
-fn walk(path: &mut Vec<u8>, value: &Value<&str, Cow<str>>, with_lists: bool, show: Show<'_>) {
+fn walk(path: &mut Vec<u8>, value: &Value<&str, Cow<str>>, with_lists: bool, visit: Visitor<'_>) {
     match value {
-        Value::String(text) => show(path, text.as_bytes()),
-        Value::Number((text, _)) => show(path, text.as_bytes()),
+        Value::String(text) => visit(path, text.as_bytes()),
+        Value::Number((text, _)) => visit(path, text.as_bytes()),
         Value::Array(items) if with_lists => {
             let mut list = Vec::new();
             for item in items {
@@ -141,14 +144,14 @@ fn walk(path: &mut Vec<u8>, value: &Value<&str, Cow<str>>, with_lists: bool, sho
                     list.extend_from_slice(text.as_bytes());
                 }
             }
-            show(path, &list);
+            visit(path, &list);
         }
         Value::Object(fields) if path.len() <= PATH_MAX => {
             let length = path.len();
             for (name, value) in fields {
                 path.extend((length > 0).then_some(b'.'));
                 path.extend_from_slice(name.as_bytes());
-                walk(path, value, with_lists, show);
+                walk(path, value, with_lists, visit);
                 path.truncate(length);
             }
         }

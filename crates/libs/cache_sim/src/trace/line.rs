@@ -1,4 +1,4 @@
-//! What one line says.
+//! The request in one line of a log.
 
 use thiserror::Error;
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
@@ -8,7 +8,7 @@ use super::fields::ByRole;
 use http_cache::policy::HEURISTIC;
 use tables::{Separator, number};
 
-/// What a line was that can be read.
+/// A line that was parsed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Line {
     Request {
@@ -32,12 +32,12 @@ pub(super) struct Fields<'a> {
     pub size: Option<u64>,
 }
 
-/// Why a request is left out that a line tells of: no shared cache would answer it.
+/// Why a request is left out: no shared cache would answer it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeftOut {
     /// Neither GET nor HEAD.
     Method,
-    /// Its answer is not one to keep without being told to.
+    /// Its status is not cacheable by default.
     Status,
 }
 
@@ -112,14 +112,14 @@ impl<'a> Fields<'a> {
         String::from_utf8_lossy(&[host, self.key, &query].concat()).into_owned()
     }
 
-    /// What a shared cache makes of the request.
-    pub fn judged(self) -> Line {
+    /// Classifies the request as cacheable or not.
+    pub fn classify(self) -> Line {
         let reads =
             |one: &[u8]| one.eq_ignore_ascii_case(b"GET") || one.eq_ignore_ascii_case(b"HEAD");
         if !self.method.is_none_or(reads) {
             return Line::LeftOut(LeftOut::Method);
         }
-        // A part of an answer is one of the whole, and “not modified” is what a cache could have said too.
+        // A 206 is part of a cacheable response, and a cache could have sent a 304 too.
         let is_kept = |status: u16| HEURISTIC.contains(&status) || matches!(status, 206 | 304);
         if !self.status.is_none_or(is_kept) || self.key.is_empty() {
             return Line::LeftOut(LeftOut::Status);

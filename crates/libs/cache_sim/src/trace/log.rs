@@ -1,19 +1,18 @@
-//! What is left of a log: which object was asked for after which.
+//! A parsed log: the sequence of the objects that were requested.
 
 use super::numbers::Numbers;
 use crate::eviction::Key;
 
 /// A log's requests, or those for a sample of its objects.
 ///
-/// A log that is too long for memory is thinned out: again and again half of the objects go, chosen by
-/// their digests, with all their requests. What is left behaves in a cache as much smaller as it is like
-/// the whole in the whole cache (Waldspurger, Park, Garthwaite and Ahmad, “Efficient MRC construction
-/// with SHARDS”, FAST 2015).
+/// A log that is too long for memory is sampled: half of the objects are dropped with all their requests, chosen by
+/// their digests, as often as needed. The sample behaves in a proportionally smaller cache as the whole log does in the
+/// full one (Waldspurger, Park, Garthwaite and Ahmad, “Efficient MRC construction with SHARDS”, FAST 2015).
 #[derive(Default)]
 pub struct Log {
     pub(super) requests: Vec<Key>,
     pub(super) objects: Vec<Object>,
-    /// How often half of the objects went.
+    /// How often the sample was halved.
     pub(super) halvings: u32,
     /// Every request that was read.
     pub(super) all: Sum,
@@ -21,7 +20,7 @@ pub struct Log {
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Object {
-    /// In bytes. A log tells of parts and of answers without a body too, so the largest is taken.
+    /// In bytes. A log also has partial and empty responses, so the largest size is used.
     pub size: u64,
     /// The bytes that were sent of it, taken together.
     pub sent: u64,
@@ -51,17 +50,17 @@ impl Log {
         self.objects.iter().fold(0, sum).saturating_mul(self.sampled())
     }
 
-    /// Whether it tells how large anything is. A line that is nothing but a key does not.
+    /// Whether the log has sizes. A line with only a key has none.
     pub fn has_sizes(&self) -> bool {
         self.objects.iter().any(|object| object.size != 1)
     }
 
-    /// One object in so many is looked at; 1 is all.
+    /// The sampling rate: one object in so many is kept. 1 means all.
     pub fn sampled(&self) -> u64 {
         1 << self.halvings
     }
 
-    /// Half of the objects go, and who stays gets a new number.
+    /// Drops half of the objects, and renumbers the others.
     pub(super) fn halve(&mut self, numbers: &mut Numbers) {
         self.halvings += 1;
         let mut kept = Numbers::default();
@@ -86,10 +85,10 @@ impl Log {
     }
 }
 
-/// No sample is thinner: one object that is asked for without end would else never fit.
+/// The limit on halvings. Without it, one object with endless requests would be halved for ever.
 pub(super) const HALVINGS_MAX: u32 = 32;
 
-/// Whether an object is still there when half went so often.
+/// Whether an object is in the sample after so many halvings.
 pub(super) fn is_sampled(digest: u64, halvings: u32) -> bool {
     digest & ((1_u64 << halvings) - 1) == 0
 }

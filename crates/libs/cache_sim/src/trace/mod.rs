@@ -1,9 +1,8 @@
 //! Hit-ratio curves of a log that a person brings: how much of it would a cache of this size answer,
 //! and does its policy matter?
 //!
-//! [`Reader`] takes a log in pieces of any length and forgets each line at once; what is left is a
-//! [`Log`]: numbers of objects in the order in which they were asked for. [`Curves`] runs it through
-//! caches.
+//! [`Reader`] takes a log in chunks of any length and keeps no lines. Its result is a [`Log`]: the numbers of the
+//! objects in the order of their requests. [`Curves`] replays that through caches.
 //!
 //! **What is modelled**: one cache that stores whatever it is asked for and keeps it until there is no
 //! room. **What is not**: lifetimes, changes at the origin, answers that differ by header, and answers

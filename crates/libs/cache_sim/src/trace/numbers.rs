@@ -1,32 +1,32 @@
-//! Numbers for whatever comes, in the order in which it comes.
+//! Interning: consecutive numbers for digests, in the order of their first appearance.
 
-/// Gives each digest a number from 0. Digests are taken for well mixed.
+/// Gives each digest a number from 0. Digests are assumed to be uniformly distributed.
 #[derive(Default)]
 pub(super) struct Numbers {
     /// The digests, each at its number.
     digests: Vec<u64>,
-    /// At a place that the digest says, or behind it: its number and one, or 0 where there is none.
+    /// A hash table with linear probing. A slot holds a digest's number plus one, or 0 if it is empty.
     table: Vec<u32>,
 }
 
 impl Numbers {
     /// The number of a digest, and whether it is new.
     pub fn of(&mut self, digest: u64) -> (u32, bool) {
-        // A third of the places at least is free, so that none is far from where it belongs.
+        // At least a third of the slots is free, which keeps probe sequences short.
         if self.digests.len() * 3 >= self.table.len() * 2 {
             self.grow();
         }
-        let mut place = self.place(digest);
+        let mut slot = self.slot(digest);
         loop {
-            match self.table[place].checked_sub(1) {
+            match self.table[slot].checked_sub(1) {
                 Some(number) if self.digests[number as usize] == digest => return (number, false),
-                Some(_) => place = (place + 1) & (self.table.len() - 1),
+                Some(_) => slot = (slot + 1) & (self.table.len() - 1),
                 None => break,
             }
         }
         let number = self.digests.len() as u32;
         self.digests.push(digest);
-        self.table[place] = number + 1;
+        self.table[slot] = number + 1;
         (number, true)
     }
 
@@ -35,19 +35,19 @@ impl Numbers {
         &self.digests
     }
 
-    /// The upper half of a digest says where it belongs. The lower one chooses samples.
-    fn place(&self, digest: u64) -> usize {
+    /// A digest's first slot, from its upper half. The lower half is used for sampling.
+    fn slot(&self, digest: u64) -> usize {
         (digest >> 32) as usize & (self.table.len() - 1)
     }
 
     fn grow(&mut self) {
         self.table = vec![0; (self.table.len() * 2).max(64)];
         for (number, &digest) in (1..).zip(&self.digests) {
-            let mut place = self.place(digest);
-            while self.table[place] != 0 {
-                place = (place + 1) & (self.table.len() - 1);
+            let mut slot = self.slot(digest);
+            while self.table[slot] != 0 {
+                slot = (slot + 1) & (self.table.len() - 1);
             }
-            self.table[place] = number;
+            self.table[slot] = number;
         }
     }
 }

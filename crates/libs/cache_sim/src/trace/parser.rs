@@ -15,7 +15,7 @@ const FORMS_MAX: usize = 4;
 
 /// What a line was.
 pub(super) enum Parsed<T> {
-    /// A request, and what was made of its fields.
+    /// A request, converted from its fields.
     Request(T),
     /// The first header: whatever stood above it was a title.
     Header,
@@ -34,10 +34,10 @@ pub(super) struct Parser {
     pub seen: Seen,
 }
 
-/// What the lines so far were like.
+/// What the lines so far have shown about the format.
 #[derive(Default)]
 pub(super) struct Seen {
-    /// What was taken for what.
+    /// Which field was used for which role, for each form of line.
     pub forms: Vec<String>,
     pub has_sizes: bool,
     /// The variable at which the first unreadable line differs from the template.
@@ -111,14 +111,14 @@ impl Parser {
             self.columns.try_commented_header(&comment, whole, &self.format);
         }
         let Some(separator) = self.columns.fit(whole) else {
-            return self.free(line, take).map(Parsed::Request);
+            return self.read_headerless(line, take).map(Parsed::Request);
         };
         let (fields, form) = self.columns.named(separator)?;
         Ok(Parsed::Request(take(self.seen.note(fields, form))))
     }
 
-    /// A line that no header explains.
-    fn free<T>(&mut self, line: &[u8], take: fn(Fields) -> T) -> Result<T, Broken> {
+    /// Parses a line that no header describes.
+    fn read_headerless<T>(&mut self, line: &[u8], take: fn(Fields) -> T) -> Result<T, Broken> {
         if line.strip_prefix(b"{").is_some_and(|rest| rest.trim_ascii_start().starts_with(b"\"")) {
             return self.json(line, take);
         }
@@ -138,8 +138,8 @@ impl Parser {
         let access =
             if fields.len() > 3 || line.contains(&b'"') { access::read(&fields) } else { None };
         if let Some(Ok((fields, form))) = access {
-            let is_cut = fields.size.is_none() && self.seen.has_sizes;
-            return if is_cut {
+            let is_truncated = fields.size.is_none() && self.seen.has_sizes;
+            return if is_truncated {
                 Err(Broken::Status)
             } else {
                 Ok(take(self.seen.note(fields, form)))
@@ -174,7 +174,7 @@ impl Parser {
         // Each wrapping adds escapes to all within it, so the longest line has few.
         let wrapped = self.labelled.wrapped.take().filter(|inner| !is_own && inner.contains(&b'"'));
         match wrapped {
-            Some(inner) => self.free(&inner, take),
+            Some(inner) => self.read_headerless(&inner, take),
             None => self.by_labels("JSON lines", take),
         }
     }
@@ -183,7 +183,7 @@ impl Parser {
         let fields = Fields::named(self.labelled.values(), Separator::Comma, self.labelled.count)?;
         let is_new = !std::mem::replace(&mut self.seen.has_labels, true);
         if is_new || fields.size.is_some() && !self.seen.has_sizes {
-            self.seen.note(fields, &self.labelled.said(form));
+            self.seen.note(fields, &self.labelled.describe(form));
         }
         // An answer without a body may have no size.
         Ok(take(Fields { size: fields.size.or(self.seen.has_sizes.then_some(0)), ..fields }))

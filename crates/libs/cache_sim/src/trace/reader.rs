@@ -12,22 +12,22 @@ use tables::{Unreadable, quoted};
 /// No line of a log is longer, in bytes.
 pub(super) const LINE_MAX: usize = 64 << 10;
 
-/// So many broken lines are told with their reasons.
-const TOLD_MAX: usize = 5;
+/// So many unreadable lines are reported with their reasons.
+const REPORTED_MAX: usize = 5;
 /// So many requests are shown as they were read.
 const FIRST_MAX: usize = 3;
 
 /// [`Visits::read`]. As a pointer, it stays out of the part of the page that reads no visits.
 type ReadVisit = fn(&mut Visits, u64, &[u8], &mut Parser) -> Result<(), Broken>;
 
-/// What became of a log's lines.
+/// The counts of a log's lines, by outcome.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
     /// All lines, blank ones too.
     pub lines: u64,
     /// Requests that are neither GET nor HEAD.
     pub other_methods: u64,
-    /// Requests whose answers no cache keeps without being told to.
+    /// Requests whose status is not cacheable by default.
     pub other_statuses: u64,
     /// Lines that could not be read.
     pub broken: u64,
@@ -48,7 +48,7 @@ pub struct BadLine {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Taken {
-    /// What was taken for what, in one line. It may be empty where no line could be read.
+    /// Which field was used for which role, in one line. It may be empty if no line could be read.
     pub said: String,
     /// The header, and the titles above it.
     pub header_lines: u64,
@@ -56,9 +56,9 @@ pub struct Taken {
     pub first: Vec<String>,
 }
 
-/// What the first bytes show a file to be.
+/// The encoding of a file, detected from its first bytes.
 enum Source {
-    /// Too few have come.
+    /// Too few bytes have arrived to decide.
     Unknown(Vec<u8>),
     Bytes,
     Wide(Utf16),
@@ -81,7 +81,7 @@ pub struct Reader {
     parser: Parser,
     header_lines: u64,
     first: Vec<String>,
-    /// Where it is there, it takes the lines instead of the log.
+    /// If this is set, the lines go to it instead of the log.
     visits: Option<(Visits, ReadVisit)>,
 }
 
@@ -247,7 +247,7 @@ impl Reader {
         }
         let line = std::mem::take(&mut self.rest);
         self.line(&line);
-        // Its room serves the next one.
+        // Reuses the buffer for the next line.
         self.rest = line;
         self.rest.clear();
     }
@@ -259,8 +259,8 @@ impl Reader {
             return read.unwrap_or_else(|why| self.broken(why));
         }
         let take: fn(Fields) -> (Line, Option<String>) = match self.first.len() {
-            ..FIRST_MAX => |fields| (fields.judged(), Some(shown(fields))),
-            _ => |fields| (fields.judged(), None),
+            ..FIRST_MAX => |fields| (fields.classify(), Some(shown(fields))),
+            _ => |fields| (fields.classify(), None),
         };
         match self.parser.read(line, take) {
             Ok(Parsed::Request((Line::Request { object, size }, shown))) => {
@@ -287,7 +287,7 @@ impl Reader {
 
     fn broken(&mut self, why: Broken) {
         self.report.broken += 1;
-        if self.report.told.len() < TOLD_MAX {
+        if self.report.told.len() < REPORTED_MAX {
             self.report.told.push(BadLine { line: self.report.lines, why });
         }
     }

@@ -4,7 +4,7 @@ const DAYS: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
 const MONTHS: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/// An instant, in seconds since 1970.
+/// Formats an instant given in seconds since 1970.
 pub fn http(seconds: u64) -> String {
     let (mut day, rest) = (seconds / 86_400, seconds % 86_400);
     let weekday = DAYS[(day % 7) as usize];

@@ -1,8 +1,8 @@
-//! A small origin to try a cache with: pages, pictures and plain bytes, whose addresses say with which
-//! headers, how late and how large they are sent, and of which new versions can be published.
+//! A small origin for trying a cache. It serves pages, pictures and plain bytes. The query of a URL sets the headers,
+//! delay and size of its response, and a POST publishes a new version.
 //!
-//! It is a state machine without a clock or a socket. The companion puts it behind its edge where no
-//! other origin is named, and a service worker can run the same text.
+//! It is a state machine without a clock or a socket. The companion puts it behind its edge if no other origin is
+//! given, and a service worker can run the same code.
 
 mod body;
 pub mod date;
@@ -24,8 +24,8 @@ use resource::{Kind, Resource};
 
 /// Resources whose new versions are remembered. To publish more, restart the origin.
 const PUBLISHED_MAX: usize = 1_000;
-/// Characters of a request's header that are repeated in an answer.
-const REPEATED_MAX: usize = 80;
+/// The most characters of a request header that a response echoes.
+const ECHOED_MAX: usize = 80;
 
 /// A request, as far as this origin looks at it.
 pub struct Request<'a> {
@@ -33,28 +33,28 @@ pub struct Request<'a> {
     pub method: &'a str,
     /// The path, as it was sent.
     pub path: &'a str,
-    /// What stands behind the question mark, or nothing.
+    /// The query string, without the question mark. It may be empty.
     pub query: &'a str,
-    /// The value of a header by its name in small letters; of several lines, the first.
+    /// Looks up a header by its lower-case name, and returns its first value.
     pub header: &'a dyn Fn(&str) -> Option<&'a str>,
 }
 
-/// What is sent back.
+/// A response.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Answer {
     /// The status code.
     pub status: u16,
-    /// The headers, with names in small letters and values of visible characters.
+    /// The headers, with lower-case names and values of visible characters.
     pub headers: Vec<(&'static str, String)>,
-    /// The contents, whole.
+    /// The whole body.
     pub body: Body,
     /// How long to wait before the first byte, in milliseconds.
     pub delay_ms: u64,
-    /// Whether to hang up when half of the contents are sent.
+    /// Whether to close the connection after half of the body.
     pub is_cut: bool,
 }
 
-/// Which version of a thing there is.
+/// The current version of a resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Edition {
     /// Counted from 1.
@@ -63,7 +63,7 @@ struct Edition {
     since_s: u64,
 }
 
-/// The origin: what was published, and how often it was asked.
+/// The origin: its published versions and its count of requests.
 #[derive(Clone, Debug)]
 pub struct DemoOrigin {
     began_s: u64,
@@ -77,29 +77,30 @@ impl DemoOrigin {
         Self { began_s: now_s, published: BTreeMap::new(), answers: 0 }
     }
 
-    /// Answers a request at an instant in seconds since 1970. What it cannot do it says in words, with
-    /// what would be right.
+    /// Handles a request at `now_s`, in seconds since 1970. An error response says what would be right.
     pub fn answer(&mut self, request: &Request<'_>, now_s: u64) -> Answer {
         self.answers += 1;
         let mut answer = match (request.method, request.path) {
             ("GET" | "HEAD", "/") => text(200, "text/html; charset=utf-8", page::front()),
-            ("GET" | "HEAD", path) => self.show(request, path, now_s).unwrap_or_else(refusal),
-            ("POST", path) => self.publish(path, now_s).unwrap_or_else(refusal),
+            ("GET" | "HEAD", path) => {
+                self.serve(request, path, now_s).unwrap_or_else(error_response)
+            }
+            ("POST", path) => self.publish(path, now_s).unwrap_or_else(error_response),
             _ => {
                 let mut answer =
-                    refusal((405, "GET shows something, POST publishes it anew".to_owned()));
+                    error_response((405, "GET shows something, POST publishes it anew".to_owned()));
                 answer.headers.push(("allow", "GET, HEAD, POST".to_owned()));
                 answer
             }
         };
         answer.headers.push(("date", date::http(now_s)));
-        // How often the origin was asked: a number that stays shows that a cache answered.
+        // The count of requests. If it does not change, a cache has answered.
         answer.headers.push(("origin-answer", self.answers.to_string()));
         answer
     }
 
-    /// Publishes a new version: at its own address, where a cache on the way notices and forgets the old
-    /// one (RFC 9111, section 4.4), or behind `/quietly`, where none can know.
+    /// Publishes a new version. A POST to the resource's own URL makes a cache invalidate its copy (RFC 9111, section
+    /// 4.4). A POST below `/quietly` does not.
     fn publish(&mut self, path: &str, now_s: u64) -> Result<Answer, (u16, String)> {
         let path = path.strip_prefix("/quietly").unwrap_or(path);
         Resource::at(path)?;
@@ -121,59 +122,66 @@ impl DemoOrigin {
         self.published.get(path).copied().unwrap_or(first)
     }
 
-    /// Shows a thing as its address wishes.
-    fn show(&self, request: &Request<'_>, path: &str, now_s: u64) -> Result<Answer, (u16, String)> {
-        let thing = Resource::at(path)?;
-        let wish = Options::read(request.query).map_err(|why| (400, why))?;
+    /// Serves a resource with the options in its query.
+    fn serve(
+        &self,
+        request: &Request<'_>,
+        path: &str,
+        now_s: u64,
+    ) -> Result<Answer, (u16, String)> {
+        let resource = Resource::at(path)?;
+        let options = Options::read(request.query).map_err(|why| (400, why))?;
         let edition = self.edition(path);
-        let varied = varied(request, &wish.vary);
+        let varied = varied(request, &options.vary);
         let identity = xxh3_64(format!("{path}\n{}\n{varied}", edition.number).as_bytes());
-        let own = match thing.kind {
-            Kind::Page => page::of_thing(thing.name, edition.number, &varied),
-            Kind::Picture => picture::of_thing(thing.name, edition.number),
+        let content = match resource.kind {
+            Kind::Page => page::render(resource.name, edition.number, &varied),
+            Kind::Picture => picture::render(resource.name, edition.number),
             Kind::Bytes => String::new(),
         };
-        let body = Body::new(own, thing.kind.comment(), identity, wish.size).map_err(|least| {
-            (400, format!("size: this alone takes {least} bytes; ask for more"))
-        })?;
-        let mut headers = vec![("content-type", thing.kind.media_type().to_owned())];
-        let tag = match wish.tag {
+        let body = Body::new(content, resource.kind.comment(), identity, options.size).map_err(
+            |least| (400, format!("size: this alone takes {least} bytes; ask for more")),
+        )?;
+        let mut headers = vec![("content-type", resource.kind.media_type().to_owned())];
+        let tag = match options.tag {
             Tag::None => None,
             Tag::Strong => Some(format!("\"{identity:016x}\"")),
             Tag::Weak => Some(format!("W/\"{identity:016x}\"")),
         };
-        let modified = wish.is_dated.then(|| date::http(edition.since_s));
-        let is_known = wish.status == 200 && is_known(request, tag.as_deref(), modified.as_deref());
+        let modified = options.is_dated.then(|| date::http(edition.since_s));
+        let is_not_modified =
+            options.status == 200 && is_not_modified(request, tag.as_deref(), modified.as_deref());
         headers.extend(tag.map(|tag| ("etag", tag)));
         headers.extend(modified.map(|modified| ("last-modified", modified)));
-        wish.describe(&mut headers, now_s, self.answers);
-        let (status, body) = if is_known { (304, Body::default()) } else { (wish.status, body) };
+        options.describe(&mut headers, now_s, self.answers);
+        let (status, body) =
+            if is_not_modified { (304, Body::default()) } else { (options.status, body) };
         let body = if status == 204 { Body::default() } else { body };
-        Ok(Answer { status, headers, body, delay_ms: wish.delay_ms, is_cut: wish.is_cut })
+        Ok(Answer { status, headers, body, delay_ms: options.delay_ms, is_cut: options.is_cut })
     }
 }
 
 const PLAIN: &str = "text/plain; charset=utf-8";
 
-/// An answer of words.
-fn text(status: u16, media_type: &str, words: String) -> Answer {
+/// A response with a text body.
+fn text(status: u16, media_type: &str, body: String) -> Answer {
     let headers = vec![("content-type", media_type.to_owned())];
-    Answer { status, headers, body: words.into(), delay_ms: 0, is_cut: false }
+    Answer { status, headers, body: body.into(), delay_ms: 0, is_cut: false }
 }
 
-/// Why something cannot be had. No cache is to keep it.
-fn refusal((status, why): (u16, String)) -> Answer {
+/// An error response, which no cache may store.
+fn error_response((status, why): (u16, String)) -> Answer {
     let mut answer = text(status, PLAIN, why + "\n");
     answer.headers.push(("cache-control", "no-store".to_owned()));
     answer
 }
 
-/// What a request says in the headers on which an answer is to depend, a line for each.
+/// The request's values of the `Vary` headers, one line each.
 fn varied(request: &Request<'_>, names: &[String]) -> String {
     let mut lines = String::new();
     for name in names {
         let value = (request.header)(name).unwrap_or("nothing");
-        let value = value.chars().filter(|c| !c.is_control()).take(REPEATED_MAX);
+        let value = value.chars().filter(|c| !c.is_control()).take(ECHOED_MAX);
         // Writing to a string does not fail.
         let _ = writeln!(lines, "{name}: {}", value.collect::<String>());
     }
@@ -182,7 +190,7 @@ fn varied(request: &Request<'_>, names: &[String]) -> String {
 
 /// Whether the client has this version already (RFC 9110, section 13.2.2). Tags are compared
 /// weakly; a date is the one that was sent.
-fn is_known(request: &Request<'_>, tag: Option<&str>, modified: Option<&str>) -> bool {
+fn is_not_modified(request: &Request<'_>, tag: Option<&str>, modified: Option<&str>) -> bool {
     let bare = |tag: &str| tag.trim().trim_start_matches("W/").to_owned();
     match (request.header)("if-none-match") {
         Some("*") => true,

@@ -1,10 +1,10 @@
-//! What stands behind the question mark of an address: how its answer is to be sent.
+//! The query parameters of a URL, which say how its response is sent.
 
 use core::time::Duration;
 
 use super::date;
 
-/// Something that an address may say.
+/// A query parameter.
 #[derive(Debug)]
 pub struct Parameter {
     /// Its name.
@@ -19,7 +19,7 @@ const fn parameter(name: &'static str, example: &'static str, does: &'static str
     Parameter { name, example, does }
 }
 
-/// All that an address may say, each at most once.
+/// All query parameters. Each may appear at most once.
 pub const PARAMETERS: [Parameter; 14] = [
     parameter(
         "cache-control",
@@ -55,19 +55,19 @@ const SIZE_MAX: usize = 16 * 1024 * 1024;
 const VARY_MAX: usize = 8;
 const VALUE_MAX: usize = 200;
 
-/// How an answer tells its version.
+/// The kind of `ETag` that a response has.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tag {
-    /// It does not.
+    /// No entity tag.
     #[default]
     None,
-    /// Byte for byte.
+    /// A strong tag: equal tags mean equal bytes.
     Strong,
-    /// By what it means.
+    /// A weak tag: equal tags mean equivalent content.
     Weak,
 }
 
-/// What an address wishes.
+/// The parsed query of a URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Options {
     /// The status of the answer.
@@ -78,7 +78,7 @@ pub struct Options {
     pub delay_ms: u64,
     /// Whether to hang up half-way.
     pub is_cut: bool,
-    /// The headers of the request on which it depends, in small letters.
+    /// The request headers that the response varies by, in lower case.
     pub vary: Vec<String>,
     /// Whether it has an `etag`.
     pub tag: Tag,
@@ -99,7 +99,7 @@ impl Options {
     ///
     /// What is wrong, and what would be right.
     pub fn read(query: &str) -> Result<Self, String> {
-        let mut wish = Self {
+        let mut options = Self {
             status: 200,
             size: None,
             delay_ms: 0,
@@ -125,14 +125,14 @@ impl Options {
                 return Err(format!("{name} stands there twice: say it once"));
             }
             seen.push(name);
-            let right = || format!("{name} is written as in {name}={example}: {does}");
-            wish.take(name, &value).ok_or_else(right)?;
+            let usage = || format!("{name} is written as in {name}={example}: {does}");
+            options.set(name, &value).ok_or_else(usage)?;
         }
-        Ok(wish)
+        Ok(options)
     }
 
-    /// Takes one parameter; nothing when its value is out of bounds.
-    fn take(&mut self, name: &str, value: &str) -> Option<()> {
+    /// Sets one parameter. Returns `None` if its value is invalid.
+    fn set(&mut self, name: &str, value: &str) -> Option<()> {
         match name {
             "cache-control" => self.cache_control = Some(visible(value)?),
             "cdn-cache-control" => self.cdn_cache_control = Some(visible(value)?),
@@ -148,13 +148,13 @@ impl Options {
             "size" => self.size = Some(size(value)?),
             "status" => self.status = status(value)?,
             "cut" => self.is_cut = is_on(value)?,
-            // Whatever else is in the list is there to be different.
+            // The remaining parameter, `n`, only makes the URL different.
             _ => {}
         }
         Some(())
     }
 
-    /// Writes the headers that tell caches what to do. `number` is that of the answer.
+    /// Writes the caching headers. `number` counts the responses, and becomes the cookie's value.
     pub fn describe(&self, headers: &mut Vec<(&'static str, String)>, now_s: u64, number: u64) {
         let private = self.is_private.then(|| "private".to_owned());
         let cache_control: Vec<_> = private.into_iter().chain(self.cache_control.clone()).collect();

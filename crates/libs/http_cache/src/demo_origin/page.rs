@@ -23,9 +23,8 @@ pub fn front() -> String {
     document("An origin to try a cache with", &include_str!("front.html").replace("{rows}", &rows))
 }
 
-/// The page of a name in a version. What the answer depends on beside its address is told, a line for
-/// each header.
-pub fn of_thing(name: &str, version: u32, varied: &str) -> String {
+/// The page for a name and a version. It also shows the request's values of the `Vary` headers, one line each.
+pub fn render(name: &str, version: u32, varied: &str) -> String {
     let mut body = format!(
         "<p class=\"quiet\"><a href=\"../\">All that there is</a></p>\n<h1>{name}</h1>\n\
          <p>This is version {version} of this page. Its picture has versions of its own.</p>\n\

@@ -1,15 +1,15 @@
-//! Pictures: hills behind hills under a sun, drawn of a name. Each version shows them in another light,
-//! so that one sees at a glance which one a cache has sent.
+//! Pictures of hills under a sun, generated from a name. Each version has other colours, so that it is easy to see
+//! which version a cache has sent.
 
 use std::fmt::Write;
 
 use xxhash_rust::xxh3::xxh3_64;
 
 /// Sky above, sky below, sun, and the three rows of hills from the farthest on.
-type Light = [&'static str; 6];
+type Palette = [&'static str; 6];
 
-/// From one morning to the next.
-const LIGHTS: [Light; 6] = [
+/// The palettes, in the order of the times of day.
+const PALETTES: [Palette; 6] = [
     ["#f6d7c3", "#fbeee0", "#f08a5d", "#c9a9a6", "#8d7b8c", "#4f4a63"],
     ["#a8d5e8", "#eaf5f7", "#f4c542", "#9cc2a8", "#5f9a7d", "#2f6453"],
     ["#7fb7d6", "#dcecf2", "#fff3c4", "#a5b98c", "#718f57", "#40592f"],
@@ -25,9 +25,9 @@ const POINTS: i64 = 8;
 const STEP: i64 = WIDTH / POINTS;
 
 /// The picture of a name in a version, as SVG.
-pub fn of_thing(name: &str, version: u32) -> String {
+pub fn render(name: &str, version: u32) -> String {
     let seed = xxh3_64(name.as_bytes());
-    let [above, below, sun, hills @ ..] = LIGHTS[(version as usize - 1) % LIGHTS.len()];
+    let [above, below, sun, hills @ ..] = PALETTES[(version as usize - 1) % PALETTES.len()];
     let (x, y) = (80 + (seed % 480) as i64, 70 + (seed >> 16) as i64 % 70);
     let mut svg = format!(
         r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {WIDTH} {HEIGHT}" role="img">

@@ -1,9 +1,9 @@
-//! What there is at which address.
+//! The origin's resources and their paths.
 
 /// Characters of a name.
 const NAME_MAX: usize = 64;
 
-/// What kinds of things there are.
+/// The kinds of resources.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// `/pages/NAME`
@@ -14,7 +14,7 @@ pub enum Kind {
     Bytes,
 }
 
-/// Something that can be had.
+/// A resource that the origin serves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Resource<'a> {
     /// Its kind.
@@ -24,7 +24,7 @@ pub struct Resource<'a> {
 }
 
 impl Kind {
-    /// How its contents are called in `content-type`.
+    /// Its `content-type`.
     pub fn media_type(self) -> &'static str {
         match self {
             Self::Page => "text/html; charset=utf-8",
@@ -33,7 +33,7 @@ impl Kind {
         }
     }
 
-    /// Between what it can hold bytes that nobody sees.
+    /// The delimiters of a comment, which holds the padding.
     pub fn comment(self) -> (&'static str, &'static str) {
         match self {
             Self::Page | Self::Picture => ("<!--\n", "-->\n"),
@@ -43,7 +43,7 @@ impl Kind {
 }
 
 impl<'a> Resource<'a> {
-    /// What is at a path.
+    /// The resource at a path.
     ///
     /// # Errors
     ///
@@ -54,15 +54,15 @@ impl<'a> Resource<'a> {
             (Kind::Picture, "/pictures/", ".svg"),
             (Kind::Bytes, "/bytes/", ""),
         ];
-        let mut things = kinds.into_iter().filter_map(|(kind, before, after)| {
+        let mut resources = kinds.into_iter().filter_map(|(kind, before, after)| {
             let name = path.strip_prefix(before)?.strip_suffix(after)?;
             is_name(name).then_some(Self { kind, name })
         });
-        things.next().ok_or_else(|| (404, RIGHT.to_owned()))
+        resources.next().ok_or_else(|| (404, NOT_FOUND.to_owned()))
     }
 }
 
-const RIGHT: &str = "there is nothing here: ask for /pages/NAME, /pictures/NAME.svg or /bytes/NAME, where \
+const NOT_FOUND: &str = "there is nothing here: ask for /pages/NAME, /pictures/NAME.svg or /bytes/NAME, where \
                      NAME is up to 64 small letters, digits and single hyphens between them";
 
 /// Two hyphens would end a comment.

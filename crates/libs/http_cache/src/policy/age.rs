@@ -1,4 +1,4 @@
-//! How old a response was when it came (RFC 9111 §4.2.3).
+//! The age of a response on arrival (RFC 9111 §4.2.3).
 
 use super::date;
 use super::fields::{Fields, seconds};
@@ -10,8 +10,8 @@ pub struct Exchange {
     pub asked_ms: i64,
     /// When the response's head came.
     pub answered_ms: i64,
-    /// What the calendar said then, since the epoch. It is compared with `Date` alone, so the other
-    /// two may come from a clock that never jumps.
+    /// The wall-clock time of the response, since the epoch. It is compared only with `Date`, so the other two may come
+    /// from a monotonic clock.
     pub calendar_ms: i64,
 }
 
@@ -29,12 +29,11 @@ pub fn initial_ms(response: &impl Fields, exchange: &Exchange) -> i64 {
     let date = response.first("date").and_then(date::parse);
     let apparent = date.map_or(0, |date| (second - date).max(0));
     let delay = (exchange.answered_ms - exchange.asked_ms).max(0);
-    apparent.max(told_ms(response) + delay)
+    apparent.max(age_header_ms(response) + delay)
 }
 
-/// What `Age` says. Where caches have written several, the first is taken; what is no number counts
-/// as none (RFC 9111 §5.1).
-fn told_ms(response: &impl Fields) -> i64 {
+/// The value of `Age`. If there are several, the first counts. One that is not a number is ignored (RFC 9111 §5.1).
+fn age_header_ms(response: &impl Fields) -> i64 {
     let first = response.members("age").next();
     first.and_then(seconds).map_or(0, |seconds| i64::from(seconds) * 1000)
 }

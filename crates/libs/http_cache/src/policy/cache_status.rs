@@ -2,20 +2,20 @@
 
 use std::fmt;
 
-/// Why a request went on to the origin (RFC 9211 §2.2).
+/// Why a request was forwarded to the origin (RFC 9211 §2.2).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Forwarded {
     /// The cache was set up not to answer such requests.
     Bypass,
-    /// The method asks for it.
+    /// The request's method must be forwarded.
     Method,
-    /// Nothing was stored for the address.
+    /// No response was stored for the URL.
     UriMiss,
-    /// Something was, but for other values of the fields by which it varies.
+    /// A response was stored, but for other values of its `Vary` headers.
     VaryMiss,
-    /// What was stored is stale.
+    /// The stored response is stale.
     Stale,
-    /// What was stored would have done, but the request wanted it otherwise.
+    /// The stored response was usable, but the request's directives did not allow it.
     Request,
 }
 
@@ -36,7 +36,7 @@ impl Forwarded {
 /// What happened to one request at one cache.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct CacheStatus {
-    /// Why it went on; none where the stored response answered it: a hit.
+    /// Why the request was forwarded. `None` for a hit.
     pub forwarded: Option<Forwarded>,
     /// What the origin answered, where that is not the status that the client gets.
     pub status: Option<u16>,
@@ -46,7 +46,7 @@ pub struct CacheStatus {
     pub is_stored: bool,
     /// Whether the request waited for another one's response.
     pub is_collapsed: bool,
-    /// Anything else there is to say, in letters, digits and `-`.
+    /// Further detail, in letters, digits and `-`.
     pub detail: Option<&'static str>,
 }
 

@@ -3,8 +3,8 @@
 use super::date;
 use super::fields::Fields;
 
-/// Whether the client has what is stored, so that 304 answers it. `If-None-Match` goes before
-/// `If-Modified-Since`; where nothing says when the stored response was last modified, its `Date` does.
+/// Whether the client already has the stored response, so that 304 answers it. `If-None-Match` takes precedence over
+/// `If-Modified-Since`. Without `Last-Modified`, the stored response's `Date` is used.
 pub fn is_not_modified(request: &impl Fields, stored: &impl Fields) -> bool {
     if request.first("if-none-match").is_some() {
         let own = stored.first("etag").map(opaque);
@@ -17,8 +17,8 @@ pub fn is_not_modified(request: &impl Fields, stored: &impl Fields) -> bool {
     matches!((since, modified), (Some(since), Some(modified)) if modified <= since)
 }
 
-/// Whether a range may be cut from what is stored: where there is an `If-Range`, only if it names
-/// just that, by a strong entity tag or the very date (RFC 9110 §13.1.5).
+/// Whether a range may be served from the stored response. An `If-Range` must match it, by a strong entity tag or the
+/// exact date (RFC 9110 §13.1.5).
 pub fn is_same_range(request: &impl Fields, stored: &impl Fields) -> bool {
     let Some(wanted) = request.first("if-range") else {
         return true;

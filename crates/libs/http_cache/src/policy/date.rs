@@ -3,8 +3,7 @@
 /// The instant of a date in milliseconds since the epoch, in any of the three formats; letters may
 /// have any case. There is none where the text is no such date.
 ///
-/// A year of two digits is the one nearest to 2000 that has them up to 69, and in the 20th century
-/// from 70: the format has been obsolete since 1995.
+/// A two-digit year up to 69 is in the 2000s, and one from 70 in the 1900s. That format has been obsolete since 1995.
 pub fn parse(text: &[u8]) -> Option<i64> {
     let text = std::str::from_utf8(text).ok()?;
     imf_fixdate(text).or_else(|| rfc850(text)).or_else(|| asctime(text))
@@ -36,7 +35,7 @@ fn rfc850(text: &str) -> Option<i64> {
 
 /// `Sun Nov  6 08:49:37 1994`
 fn asctime(text: &str) -> Option<i64> {
-    // Its fields stand at fixed places; where they would split a letter, the text is none.
+    // The fields have fixed offsets. If an offset splits a character, the text is not a date.
     let field = |from: usize, to: usize| text.get(from..to);
     let spaces = [3, 7, 10, 19].map(|at| field(at, at + 1));
     (text.len() == 24 && spaces == [Some(" "); 4] && is_letters(field(0, 3)?)).then_some(())?;
@@ -56,7 +55,7 @@ fn instant(year: i64, month: &str, day: i64, time: &str, zone: &str) -> Option<i
     let mut time = time.split(':');
     let mut two = || number(time.next()?, 2);
     let (hour, minute, second) = (two()?, two()?, two()?);
-    // A leap second is one.
+    // Second 60 is a leap second, which is valid.
     let is_time = hour < 24 && minute < 60 && second <= 60 && time.next().is_none();
     let is_day = (1..=days_of(year, month)).contains(&day);
     (is_time && is_day && zone.eq_ignore_ascii_case("GMT")).then_some(())?;
@@ -84,8 +83,8 @@ fn days_since_epoch(year: i64, month: i64, day: i64) -> i64 {
 }
 
 fn number(digits: &str, count: usize) -> Option<i64> {
-    let is_one = digits.len() == count && digits.bytes().all(|byte| byte.is_ascii_digit());
-    is_one.then(|| digits.parse().ok())?
+    let is_number = digits.len() == count && digits.bytes().all(|byte| byte.is_ascii_digit());
+    is_number.then(|| digits.parse().ok())?
 }
 
 fn is_letters(text: &str) -> bool {

@@ -3,15 +3,15 @@
 
 use super::fields::{Fields, seconds, unquoted};
 
-/// The directives of a response. A number that cannot be read counts as 0, so that the response is
-/// stale (RFC 9111 §4.2.1); of a directive that stands there twice the first counts.
+/// The directives of a response. An invalid number counts as 0, so that the response is stale (RFC 9111 §4.2.1). If a
+/// directive appears twice, the first counts.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Directives {
     /// `no-store`.
     pub no_store: bool,
     /// `no-cache` without a list of fields: ask the origin before each use.
     pub no_cache: bool,
-    /// `private` without a list of fields: nothing for a cache that people share.
+    /// `private` without a list of fields: a shared cache must not store the response.
     pub private: bool,
     /// `public`.
     pub public: bool,
@@ -56,12 +56,12 @@ impl Directives {
         all
     }
 
-    /// Whether the origin addresses shared caches expressly.
-    pub(super) fn is_for_all(&self) -> bool {
+    /// Whether the origin explicitly allows shared caches to store the response.
+    pub(super) fn allows_shared_cache(&self) -> bool {
         self.public || self.s_maxage.is_some()
     }
 
-    /// Takes one directive; those that are not known are passed over.
+    /// Applies one directive. Unknown ones are ignored.
     pub(super) fn take(&mut self, name: &[u8], argument: Argument) {
         let seconds = match argument {
             Argument::Seconds(seconds) => seconds,
@@ -100,8 +100,8 @@ pub fn withheld(response: &impl Fields) -> impl Iterator<Item = &[u8]> {
         .flat_map(|value| super::fields::members(unquoted(value)))
 }
 
-/// What a client asks of a cache. All of it is advice (RFC 9111 §5.2.1): a shared cache may pass it
-/// over, and [`RequestDirectives::default`] is a client without wishes.
+/// The directives of a request. All are advisory (RFC 9111 §5.2.1), so a shared cache may ignore them.
+/// [`RequestDirectives::default`] is a request without directives.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct RequestDirectives {
     /// `no-cache`, or `Pragma: no-cache` without a `Cache-Control`: ask the origin first.
@@ -114,8 +114,8 @@ pub struct RequestDirectives {
     pub max_age: Option<u32>,
     /// `min-fresh`, in seconds: only what stays fresh for so long.
     pub min_fresh: Option<u32>,
-    /// `max-stale`, in seconds: what has been stale for so long will do; without a number, however
-    /// long.
+    /// `max-stale`, in seconds: the client accepts a response that has been stale for so long. Without a number, there
+    /// is no limit.
     pub max_stale: Option<u32>,
 }
 
@@ -123,9 +123,9 @@ impl RequestDirectives {
     /// Reads `Cache-Control` and `Pragma` of a request.
     pub fn of(request: &impl Fields) -> Self {
         let mut all = Self::default();
-        let mut is_said = false;
+        let mut has_cache_control = false;
         for (name, value) in directives(request) {
-            is_said = true;
+            has_cache_control = true;
             let seconds = value.and_then(|value| seconds(unquoted(value)));
             let is = |known: &str| name.eq_ignore_ascii_case(known.as_bytes());
             match () {
@@ -139,7 +139,7 @@ impl RequestDirectives {
                 () => {}
             }
         }
-        if !is_said {
+        if !has_cache_control {
             let is_no_cache = |member: &[u8]| member.eq_ignore_ascii_case(b"no-cache");
             all.no_cache = request.members("pragma").any(is_no_cache);
         }
@@ -147,7 +147,7 @@ impl RequestDirectives {
     }
 }
 
-/// Name and value of each directive. A name with a space behind it is another name.
+/// The name and value of each directive. A space before `=` counts as part of the name.
 fn directives(message: &impl Fields) -> impl Iterator<Item = (&[u8], Option<&[u8]>)> {
     message.members("cache-control").map(|member| {
         match member.iter().position(|&byte| byte == b'=') {

@@ -1,8 +1,8 @@
 //! Header fields, however a program keeps them.
 
-/// The header fields of a message: whatever can give the lines of one.
+/// The header fields of a message, looked up by name.
 ///
-/// A list of pairs is one; a program with a map of its own wraps it.
+/// Lists of pairs implement it. A program with its own header map wraps that map.
 pub trait Fields {
     /// The values of all lines of the field `name`, which is in lower case, in their order.
     fn lines<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a [u8]>;
@@ -38,7 +38,7 @@ impl<N: AsRef<str>, V: AsRef<[u8]>> Fields for Vec<(N, V)> {
     }
 }
 
-/// The members of one line: what stands between commas that are in no quoted string.
+/// Splits a line into its members, at the commas outside quoted strings.
 pub(super) fn members(line: &[u8]) -> impl Iterator<Item = &[u8]> {
     let (mut is_quoted, mut is_escaped) = (false, false);
     line.split(move |&byte| {
@@ -55,12 +55,12 @@ pub(super) fn members(line: &[u8]) -> impl Iterator<Item = &[u8]> {
     .filter(|member| !member.is_empty())
 }
 
-/// What a quoted string holds, where the value is one; a backslash inside stays as it is.
+/// The contents of a quoted string, or the value itself if it is not quoted. Backslashes are kept.
 pub(super) fn unquoted(value: &[u8]) -> &[u8] {
     value.strip_prefix(b"\"").and_then(|rest| rest.strip_suffix(b"\"")).unwrap_or(value)
 }
 
-/// A number of seconds, as RFC 9111 §1.2.2 writes it: digits alone; more than fits is the most.
+/// Parses delta-seconds (RFC 9111 §1.2.2): digits only. A larger number than [`SECONDS_MAX`] is clamped.
 pub(super) fn seconds(value: &[u8]) -> Option<u32> {
     if value.is_empty() || !value.iter().all(u8::is_ascii_digit) {
         return None;

@@ -1,22 +1,22 @@
 //! For how long a response is fresh (RFC 9111 §4.2.1 and §4.2.2).
 
+use super::cache_policy::Rules;
 use super::directives::Directives;
 use super::fields::Fields;
-use super::terms::Rules;
 use super::{Response, date};
 
-/// Statuses that may be reused without being told so (RFC 9110 §15.1); those of a part are not among
-/// them, since parts are not kept.
+/// The statuses that are heuristically cacheable (RFC 9110 §15.1). 206 is left out, because partial responses are not
+/// stored.
 pub const HEURISTIC: [u16; 11] = [200, 203, 204, 300, 301, 308, 404, 405, 410, 414, 501];
 
-/// How long a response is fresh, in milliseconds, and who says so.
+/// A freshness lifetime in milliseconds, and its source.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Lifetime {
-    /// The origin does.
+    /// The origin has set it.
     Explicit(i64),
-    /// Nobody: it is a guess.
+    /// The cache has estimated it.
     Heuristic(i64),
-    /// Nobody, and nothing may be guessed.
+    /// The origin has set none, and the cache cannot estimate one.
     Unknown,
 }
 
@@ -30,7 +30,7 @@ impl Lifetime {
     }
 }
 
-/// The freshness lifetime in a cache that people share. `calendar_ms` stands in for a missing `Date`.
+/// The freshness lifetime in a shared cache. `calendar_ms` replaces a missing `Date`.
 pub fn lifetime<F: Fields>(
     rules: &Rules,
     response: &Response<'_, F>,
@@ -44,7 +44,7 @@ pub fn lifetime<F: Fields>(
     }
     let date_ms = fields.first("date").and_then(date::parse).unwrap_or(calendar_ms);
     if !is_targeted && let Some(expires) = fields.first("expires") {
-        // What is no date is a time in the past (RFC 9111 §5.3).
+        // An invalid date counts as a time in the past (RFC 9111 §5.3).
         let expires_ms = date::parse(expires).unwrap_or(i64::MIN);
         return Lifetime::Explicit(expires_ms.saturating_sub(date_ms).max(0));
     }

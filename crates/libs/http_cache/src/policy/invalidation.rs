@@ -1,14 +1,13 @@
-//! What a request that changes something makes invalid (RFC 9111 §4.4).
+//! Which stored responses an unsafe request invalidates (RFC 9111 §4.4).
 
 use std::borrow::Cow;
 
 use super::fields::Fields;
 use super::{Request, Response};
 
-/// The addresses, as path and query, whose stored responses no longer hold: after a request with an
-/// unsafe method that went well its own, and those that the response names in `Location` and
-/// `Content-Location`, on the same host. Where the origin knows that by another name than the client,
-/// the request has a `Host` for each.
+/// The URLs, as path and query, whose stored responses are invalidated. After a successful request with an unsafe
+/// method, these are its own URL and those in `Location` and `Content-Location` that are on the same host. If the
+/// origin and the client use different host names, pass a request with a `Host` for each.
 pub fn targets<'a, Q: Fields, S: Fields>(
     request: &'a Request<'a, Q>,
     response: &'a Response<'a, S>,
@@ -21,13 +20,13 @@ pub fn targets<'a, Q: Fields, S: Fields>(
     std::iter::once(Cow::Borrowed(request.path)).chain(named).filter(move |_| is_change)
 }
 
-/// Methods that change nothing (RFC 9110 §9.2.1). One that is not known may.
+/// Whether a method is safe, that is, changes nothing (RFC 9110 §9.2.1). An unknown method is unsafe.
 pub fn is_safe(method: &str) -> bool {
     matches!(method, "GET" | "HEAD" | "OPTIONS" | "TRACE")
 }
 
-/// Path and query that a reference names, seen from the address of the request; none where it leads
-/// to another host, or has steps that would have to be resolved (`..`).
+/// Resolves a reference against the request's URL, to a path and query. `None` if it leads to another host or has dot
+/// segments (`..`).
 fn resolve<'a, Q: Fields>(request: &Request<'a, Q>, reference: &'a [u8]) -> Option<Cow<'a, str>> {
     let reference = std::str::from_utf8(reference).ok()?;
     let reference = reference.split('#').next()?;
@@ -47,8 +46,8 @@ fn resolve<'a, Q: Fields>(request: &Request<'a, Q>, reference: &'a [u8]) -> Opti
         Some(b'?') => Cow::Owned([own, path].concat()),
         Some(_) => Cow::Owned([&own[..=own.rfind('/')?], path].concat()),
     };
-    let has_steps = path.split(['/', '?']).any(|step| step == "." || step == "..");
-    (!has_steps).then_some(path)
+    let has_dot_segments = path.split(['/', '?']).any(|segment| segment == "." || segment == "..");
+    (!has_dot_segments).then_some(path)
 }
 
 #[cfg(test)]

@@ -1,18 +1,16 @@
-//! Which header fields go on, to the next server or into the store (RFC 9110 §7.6.1).
+//! Hop-by-hop header fields, which are neither forwarded nor stored (RFC 9110 §7.6.1).
 
 use super::fields::Fields;
 
-/// Whether a field speaks of one connection alone: it is neither passed on nor stored. `Connection`
-/// may name further ones.
+/// Whether a field is hop-by-hop: one of a fixed list, or one that `Connection` names.
 pub fn is_for_one_connection(name: &str, message: &impl Fields) -> bool {
     let is = |known: &&str| name.eq_ignore_ascii_case(known);
-    OF_CONNECTION.iter().any(is)
+    HOP_BY_HOP.iter().any(is)
         || message.members("connection").any(|own| own.eq_ignore_ascii_case(name.as_bytes()))
 }
 
-/// Fields of a connection whether `Connection` names them or not, and those between a client and a
-/// proxy (RFC 9111 §3.1).
-const OF_CONNECTION: [&str; 10] = [
+/// The fields that are always hop-by-hop, and those between a client and a proxy (RFC 9111 §3.1).
+const HOP_BY_HOP: [&str; 10] = [
     "connection",
     "keep-alive",
     "proxy-authenticate",

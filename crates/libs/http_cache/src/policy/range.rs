@@ -1,13 +1,13 @@
-//! A part of a body, cut from a stored whole (RFC 9110 §14).
+//! Range requests, served from a complete stored body (RFC 9110 §14).
 
 use std::ops::Range;
 
 use super::fields::Fields;
 
-/// What of a stored body answers a request.
+/// The part of a stored body that answers a request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Part {
-    /// All of it: no range was asked for, or one that a server may pass over (§14.2).
+    /// All of it: the request has no range, or one that a server may ignore (§14.2).
     Whole,
     /// These bytes, with 206.
     Bytes(Range<u64>),
@@ -15,8 +15,7 @@ pub enum Part {
     Outside,
 }
 
-/// The part that `Range` asks for, of a body of `length` bytes. Of several ranges none is cut: the
-/// whole answers them.
+/// The part that `Range` asks for, of a body of `length` bytes. A request for several ranges gets the whole body.
 pub fn of(request: &impl Fields, length: u64) -> Part {
     let Some(value) = request.first("range") else {
         return Part::Whole;
@@ -27,13 +26,13 @@ pub fn of(request: &impl Fields, length: u64) -> Part {
     };
     match set.trim().split_once('-') {
         Some((first, last)) if unit.eq_ignore_ascii_case("bytes") => {
-            one(first, last, length).unwrap_or(Part::Whole)
+            single_range(first, last, length).unwrap_or(Part::Whole)
         }
         _ => Part::Whole,
     }
 }
 
-fn one(first: &str, last: &str, length: u64) -> Option<Part> {
+fn single_range(first: &str, last: &str, length: u64) -> Option<Part> {
     if first.is_empty() {
         let count = position(last)?.min(length);
         return Some(if count == 0 { Part::Outside } else { Part::Bytes(length - count..length) });
@@ -46,7 +45,7 @@ fn one(first: &str, last: &str, length: u64) -> Option<Part> {
     Some(if first < length { Part::Bytes(first..end) } else { Part::Outside })
 }
 
-/// A number of bytes; one that does not fit lies behind the end of every body.
+/// Parses a byte offset. One that overflows is past the end of every body.
 fn position(digits: &str) -> Option<u64> {
     let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
     is_number.then(|| digits.parse().unwrap_or(u64::MAX))

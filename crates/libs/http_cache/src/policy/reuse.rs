@@ -1,7 +1,7 @@
 //! Whether a stored response answers a request now (RFC 9111 §4).
 
+use super::cache_policy::CachePolicy;
 use super::directives::RequestDirectives;
-use super::terms::Terms;
 
 /// What to do with a stored response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -10,7 +10,7 @@ pub enum Reuse {
     Fresh,
     /// Answer with it, and validate it meanwhile.
     Revalidating,
-    /// Answer with it, though it is stale: the client wants it so.
+    /// Answer with it although it is stale, because the client's `max-stale` allows that.
     Stale,
     /// Validate it first.
     Validate,
@@ -25,8 +25,8 @@ pub enum Fault {
     Disconnected,
 }
 
-impl Terms {
-    /// Its age in milliseconds; a clock that went back makes nothing younger than new.
+impl CachePolicy {
+    /// The response's age in milliseconds. It is never negative, even if the clock went back.
     pub fn age_ms(&self, now_ms: i64) -> i64 {
         now_ms.saturating_sub(self.born_ms).max(0)
     }
@@ -46,36 +46,36 @@ impl Terms {
         self.fresh_ms > self.age_ms(now_ms)
     }
 
-    /// Whether it has no lifetime, or `no-cache`. Nothing then says that other users get the same.
+    /// Whether the response has no lifetime, or `no-cache`. It may then be specific to one user.
     pub fn is_never_fresh(&self) -> bool {
         self.fresh_ms == 0 || self.is_always_validated
     }
 
-    /// Whether it also answers the requests that waited while it was fetched or validated for another one.
+    /// Whether the response may also be served to collapsed requests, which waited while it was fetched or validated.
     pub fn serves_waiters(&self, now_ms: i64) -> bool {
         !self.is_never_fresh()
             || self.reuse(&RequestDirectives::default(), now_ms) != Reuse::Validate
     }
 
-    /// Whether it answers a request, as it stands.
-    pub fn reuse(&self, wishes: &RequestDirectives, now_ms: i64) -> Reuse {
+    /// Whether the stored response may answer a request now.
+    pub fn reuse(&self, directives: &RequestDirectives, now_ms: i64) -> Reuse {
         let age_ms = self.age_ms(now_ms);
         let stale_ms = age_ms - self.fresh_ms;
         let ms = |seconds: u32| i64::from(seconds) * 1000;
         if self.is_always_validated
-            || wishes.no_cache
-            || wishes.max_age.is_some_and(|most| age_ms >= ms(most))
-            || wishes.min_fresh.is_some_and(|least| -stale_ms < ms(least))
+            || directives.no_cache
+            || directives.max_age.is_some_and(|most| age_ms >= ms(most))
+            || directives.min_fresh.is_some_and(|least| -stale_ms < ms(least))
         {
             return Reuse::Validate;
         }
         match stale_ms {
             ..0 => Reuse::Fresh,
             _ if stale_ms < self.revalidating_ms => Reuse::Revalidating,
-            // Where a disconnected cache may not use it stale, no client may ask for it.
+            // `max-stale` counts only if the response may also be served stale while the origin is unreachable.
             _ if self.disconnected_ms > 0
                 && !self.is_never_fresh()
-                && wishes.max_stale.is_some_and(|most| stale_ms <= ms(most)) =>
+                && directives.max_stale.is_some_and(|most| stale_ms <= ms(most)) =>
             {
                 Reuse::Stale
             }
@@ -83,7 +83,7 @@ impl Terms {
         }
     }
 
-    /// Whether it answers where validating it failed.
+    /// Whether the stored response may be served after its validation failed.
     pub fn outlives(&self, fault: Fault, now_ms: i64) -> bool {
         let window_ms = match fault {
             Fault::Error => self.erring_ms,

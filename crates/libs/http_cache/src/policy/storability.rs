@@ -1,17 +1,16 @@
-//! Whether a response may be stored at all (RFC 9111 §3, for a cache that people share).
+//! Whether a shared cache may store a response at all (RFC 9111 §3).
 
+use super::cache_policy::Rules;
 use super::directives::{Directives, RequestDirectives};
 use super::fields::Fields;
-use super::terms::Rules;
 use super::{Request, Response, withheld};
 
 /// Why a response is not stored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Refusal {
-    /// Responses to this method serve nobody else.
+    /// Only responses to GET are stored.
     Method,
-    /// A status that is no whole answer: an interim one, a part, a range outside of it, or “not
-    /// modified”.
+    /// The status is not that of a complete response: 1xx, 206, 304 or 416.
     Status,
     /// `must-understand`, and the status is not one of the standard's.
     NotUnderstood,
@@ -23,9 +22,9 @@ pub enum Refusal {
     Private,
     /// The request had credentials, and the response does not say that it is for others too.
     Authorization,
-    /// It sets a cookie, and does not keep that out of stores.
+    /// It has a `Set-Cookie` that its directives do not exclude from caching.
     SetCookie,
-    /// It varies by something that is in no request.
+    /// It has `Vary: *`.
     VaryStar,
     /// It is stale when it comes, and nothing could validate it later.
     Useless,
@@ -48,13 +47,13 @@ impl Refusal {
         }
     }
 
-    /// Whether it is the request that forbids it: the response to another one may be stored.
+    /// Whether the reason depends on the request, so that the response to another request may be stored.
     pub fn is_of_request(self) -> bool {
         matches!(self, Self::Method | Self::Status | Self::RequestNoStore | Self::Authorization)
     }
 }
 
-/// Looks for what forbids to store a response.
+/// Checks whether a response may be stored.
 ///
 /// # Errors
 ///
@@ -73,12 +72,12 @@ pub fn check<Q: Fields, S: Fields>(
         (matches!(response.status, ..200 | 206 | 304 | 416), Refusal::Status),
         (directives.must_understand && !understood, Refusal::NotUnderstood),
         (RequestDirectives::of(request.fields).no_store, Refusal::RequestNoStore),
-        // `no-store` beside `must-understand` speaks to caches that do not know the latter (§5.2.2.3).
+        // With `must-understand`, `no-store` is meant only for caches that do not know that directive (§5.2.2.3).
         (directives.no_store && !directives.must_understand, Refusal::NoStore),
         (directives.private, Refusal::Private),
         (
             request.fields.first("authorization").is_some()
-                && !(directives.is_for_all() || directives.must_revalidate),
+                && !(directives.allows_shared_cache() || directives.must_revalidate),
             Refusal::Authorization,
         ),
         (!rules.keeps_cookies && sets_cookie, Refusal::SetCookie),

@@ -1,5 +1,5 @@
-//! Targeted cache control (RFC 9213): a field that speaks to content delivery networks alone, and
-//! takes the place of `Cache-Control` and `Expires` for them.
+//! Targeted cache control (RFC 9213): a field for content delivery networks only, which replaces `Cache-Control` and
+//! `Expires` for them.
 
 use std::convert::Infallible;
 
@@ -14,9 +14,8 @@ use super::fields::{Fields, seconds};
 /// The field for content delivery networks (RFC 9213 §3.1).
 const FIELD: &str = "cdn-cache-control";
 
-/// The directives of `CDN-Cache-Control`. There are none where it is missing or empty, no dictionary
-/// of structured fields, or has something else than a number of seconds where one belongs:
-/// `Cache-Control` speaks then (RFC 9213 §2.1).
+/// The directives of `CDN-Cache-Control`. `None` if the field is missing, empty or not a structured dictionary, or if a
+/// number of seconds is invalid. `Cache-Control` applies then (RFC 9213 §2.1).
 pub fn directives(response: &impl Fields) -> Option<Directives> {
     response.first(FIELD)?;
     let joined = response.lines(FIELD).collect::<Vec<_>>().join(b", ".as_slice());
@@ -50,7 +49,7 @@ impl<'de> DictionaryVisitor<'de> for Reader<'de> {
 
     fn entry(&mut self, key: &'de KeyRef) -> Result<impl EntryVisitor<'de>, Infallible> {
         self.members.retain(|(name, _)| *name != key.as_str());
-        // Until its value is read; a list stays it.
+        // A placeholder until the value is read. It stays if the value is a list.
         self.members.push((key.as_str(), Argument::Other));
         Ok(Member { members: &mut self.members })
     }
@@ -71,8 +70,8 @@ impl<'de> DictionaryVisitor<'de> for Reader<'de> {
 /// The directives whose value is a number of seconds.
 const TIMES: [&str; 4] = ["max-age", "s-maxage", "stale-while-revalidate", "stale-if-error"];
 
-/// Directives that may list fields. Those lists are read in `Cache-Control` alone, so that here each
-/// speaks of the whole response, whatever its value.
+/// Directives that may list fields. Those lists are read only in `Cache-Control`, so here each directive applies to the
+/// whole response, whatever its value.
 const WITHHOLDING: [&str; 2] = ["no-cache", "private"];
 
 /// The member whose value comes next: the last one.
@@ -103,7 +102,7 @@ impl<'de> ItemVisitor<'de> for Member<'_, 'de> {
         let argument = match value {
             BareItemFromInput::Boolean(true) => Argument::None,
             BareItemFromInput::Integer(number) => {
-                // Further than the number goes, it only has to be large.
+                // A larger number is clamped.
                 let most = i64::from(u32::MAX >> 1);
                 match u32::try_from(i64::from(number).min(most)) {
                     Ok(seconds) => Argument::Seconds(seconds),

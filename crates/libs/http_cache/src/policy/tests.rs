@@ -10,13 +10,13 @@ const TAG: (&str, &str) = ("etag", "\"a\"");
 
 type Lines<'a> = &'a [(&'a str, &'a str)];
 
-fn keep_for(request: Lines, status: u16, response: Lines) -> Result<Terms, Refusal> {
+fn keep_for(request: Lines, status: u16, response: Lines) -> Result<CachePolicy, Refusal> {
     let request = Request { method: "GET", path: "/", fields: &request.to_vec() };
     let response = Response { status, fields: &response.to_vec() };
     keep(&Rules::default(), &request, &response, Exchange::at(NOW_MS))
 }
 
-fn control(value: &str) -> Result<Terms, Refusal> {
+fn control(value: &str) -> Result<CachePolicy, Refusal> {
     keep_for(&[], 200, &[("cache-control", value)])
 }
 

@@ -2,7 +2,7 @@
 
 use super::conditional::opaque;
 use super::fields::{Fields, unquoted};
-use super::{Terms, passing};
+use super::{CachePolicy, passing};
 
 /// Whether a 304 can confirm a stored response with this status. An origin evaluates conditions only where it would
 /// answer with 2xx (RFC 9110 §13.2.1). So a 304 for a stored error or redirect means that there is a page by now.
@@ -25,15 +25,14 @@ pub fn conditions(stored: &impl Fields) -> impl Iterator<Item = (&'static str, &
 pub fn conditions_for<'a>(
     request: &impl Fields,
     stored: &'a impl Fields,
-    terms: &Terms,
+    terms: &CachePolicy,
 ) -> impl Iterator<Item = (&'static str, &'a [u8])> {
     let is_anonymous = ["authorization", "cookie"].iter().all(|name| request.first(name).is_none());
     let trusts_date = !terms.is_never_fresh() || (is_anonymous && stored.first("etag").is_none());
     conditions(stored).filter(move |(name, _)| trusts_date || *name == "if-none-match")
 }
 
-/// Whether a 304 speaks of the stored response: one with another entity tag does not
-/// (RFC 9111 §4.3.4).
+/// Whether a 304 refers to the stored response. One with another entity tag does not (RFC 9111 §4.3.4).
 ///
 /// Servers that compress change the tag of a body, and often not that of a 304, which has none. nginx makes it weak,
 /// Apache and Jetty append the coding, and others remove it. By the letter, no such file could be revalidated. So
@@ -58,8 +57,8 @@ fn stem<'a>(tag: &'a [u8], coding: Option<&[u8]>) -> &'a [u8] {
         .map_or(tag, unquoted)
 }
 
-/// Whether this field of a 304 replaces the stored one (RFC 9111 §3.2): all do, but those that speak
-/// of the connection or of the body, which did not come. The entity tag is the stored body's own.
+/// Whether this field of a 304 replaces the stored one (RFC 9111 §3.2). All do, except hop-by-hop fields and those that
+/// describe the body, which a 304 does not have. The entity tag stays that of the stored body.
 pub fn replaces(name: &str, not_modified: &impl Fields) -> bool {
     let is_of_body = ["content-encoding", "content-length", "content-range", "etag"]
         .iter()

@@ -2,8 +2,8 @@
 
 use super::fields::{Fields, members};
 
-/// The names of the request's fields by which a response varies, in lower case and in order, each
-/// once. None: it is the same for everybody. What varies by `*` is not stored.
+/// The request fields that a response varies by, in lower case, sorted and without duplicates. If there are none, all
+/// requests get the same response. A response with `Vary: *` is not stored.
 ///
 /// A compressed response varies by `Accept-Encoding` even if it does not say so, as nginx by default
 /// does not. Otherwise a client would get a coding that it cannot read.
@@ -20,14 +20,14 @@ pub fn names(response: &impl Fields) -> Vec<String> {
     names
 }
 
-/// What a request says in the fields `names`: two requests get the same response where this is the
-/// same. Lines are joined and white space between members is dropped, as §4.1 allows; order and case
-/// of the members count only where they have a meaning.
+/// The secondary cache key: the request's values of the fields `names`. Requests with equal keys get the same response.
+/// Lines are joined and white space between members is dropped, as §4.1 allows. Order and case of the members count
+/// only where they have a meaning.
 pub fn variant(request: &impl Fields, names: &[impl AsRef<str>]) -> Vec<u8> {
     let mut variant = Vec::new();
     for name in names {
         let name = name.as_ref();
-        // A line end is in no value, so that the parts cannot run into one another.
+        // No value contains a newline, so it is a safe separator.
         variant.push(b'\n');
         variant.extend_from_slice(name.as_bytes());
         if request.first(name).is_none() {

@@ -1,10 +1,10 @@
-//! What an id says under a layout, and what speaks against it.
+//! An id decoded under a layout, and the reasons to doubt that layout.
 
 use crate::layout::{DISCORD, KNOWN, Layout, MASTODON, PROTOTYPE, Parts, TWITTER};
 use std::fmt;
 
-/// How far ahead of the caller's clock an id's time may be before it is doubted, in milliseconds:
-/// clocks of computers that nobody sets are minutes apart.
+/// How far an id's time may be ahead of the caller's clock before it is doubted, in milliseconds. Unsynchronised clocks
+/// can be minutes apart.
 const AHEAD_MS_MAX: u128 = 5 * 60 * 1_000;
 
 /// An id under a layout.
@@ -18,11 +18,11 @@ pub struct Decoded {
     pub parts: Parts,
     /// When its tick began, in milliseconds since 1970-01-01T00:00:00Z.
     pub unix_ms: u128,
-    /// What speaks against its being an id of this layout; nothing, where it may well be one.
+    /// The reasons to doubt that it has this layout. Empty if it is plausible.
     pub doubts: Vec<Doubt>,
 }
 
-/// Why an id is hardly one of a layout.
+/// Why an id probably does not have this layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Doubt {
     /// Bits are set where the layout has none.
@@ -32,19 +32,19 @@ pub enum Doubt {
         /// The layout's title.
         layout: &'static str,
     },
-    /// It would be made later than now.
+    /// Its timestamp is in the future.
     Future {
         /// By so many milliseconds.
         ahead_ms: u128,
     },
     /// It would be older than the first such id.
     Early {
-        /// Which ids those are.
+        /// A sentence about the first ids of that service.
         first: &'static str,
     },
 }
 
-/// An id under a layout, when it is so many milliseconds after 1970-01-01T00:00:00Z.
+/// Decodes an id under a layout. `now_ms` is the current time in milliseconds since 1970-01-01T00:00:00Z.
 pub fn under(layout: Layout, id: u64, now_ms: u64) -> Decoded {
     let parts = layout.unpack(id);
     let unix_ms = layout.instant_ms(parts.ticks);
@@ -97,14 +97,14 @@ const FIRST: [(Layout, u64, &str); 4] = [
     ),
     (
         DISCORD,
-        // 2015-01-01T00:00:00Z and a day: nobody had ids at the very epoch.
+        // 2015-01-01T00:00:00Z plus a day: no id was issued right at the epoch.
         (24 * 60 * 60 * 1_000) << 22,
         "Discord began in 2015 and never used numbers as small as this",
     ),
 ];
 
 impl Decoded {
-    /// Whether nothing speaks against it.
+    /// Whether there are no doubts.
     pub fn is_plausible(&self) -> bool {
         self.doubts.is_empty()
     }
@@ -131,15 +131,15 @@ impl fmt::Display for Doubt {
                 f,
                 "it would be made {} from now: this is no id of that layout, or the clock was \
                  wrong",
-                length(*ahead_ms)
+                format_duration(*ahead_ms)
             ),
             Doubt::Early { first } => write!(f, "too small for an id of this layout: {first}"),
         }
     }
 }
 
-/// A length of time in its largest unit, rounded down.
-fn length(ms: u128) -> String {
+/// Formats a duration in its largest unit, rounded down.
+fn format_duration(ms: u128) -> String {
     const UNITS: [(u128, &str); 4] = [
         (31_556_952_000, "years"), // The mean year of the Gregorian calendar.
         (86_400_000, "days"),

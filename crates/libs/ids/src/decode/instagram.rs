@@ -1,4 +1,4 @@
-//! Instagram's ways to write an id.
+//! Instagram's id formats.
 //!
 //! A shortcode is the id as a number in base 64, in the digits of base64url. Base64url of eight bytes
 //! has its two spare bits at the other end, so the same characters are a quarter of that number.
@@ -8,12 +8,13 @@ use super::{Form, Hint, Names, Pasted, Reading, under};
 use crate::layout::INSTAGRAM;
 
 /// So many characters follow the shortcode of a private post.
-const PRIVATE: usize = 28;
+const PRIVATE_SUFFIX: usize = 28;
 
 /// The post that a shortcode names.
 pub fn shortcode(text: &str) -> Option<u64> {
     let digits: Vec<u8> = text.chars().map(sextet).collect::<Option<_>>()?;
-    let length = if digits.len() > PRIVATE { digits.len() - PRIVATE } else { digits.len() };
+    let length =
+        if digits.len() > PRIVATE_SUFFIX { digits.len() - PRIVATE_SUFFIX } else { digits.len() };
     let add = |id: u64, digit: &u8| Some(id.checked_mul(64)? | u64::from(*digit));
     digits[..length].iter().try_fold(0, add).filter(|id| *id > 0)
 }
@@ -30,13 +31,13 @@ pub fn media(text: &str) -> Option<Reading> {
     Some(post(id.parse().ok().filter(|_| is_media)?, Form::Decimal))
 }
 
-/// A text without a link as a shortcode, where it may well be one. Unless Instagram was asked for, it
-/// must have the usual length and not look like a word.
-pub fn bare(text: &str, is_asked: bool, now_ms: u64) -> Option<Pasted> {
-    let is_usual = matches!(text.len() % PRIVATE, 10 | 11)
+/// Reads a bare text as a shortcode, if that is plausible. Unless Instagram's layout was requested, the text must have
+/// the usual length and not look like a word.
+pub fn bare(text: &str, is_requested: bool, now_ms: u64) -> Option<Pasted> {
+    let is_usual = matches!(text.len() % PRIVATE_SUFFIX, 10 | 11)
         && text.bytes().skip(1).any(|byte| byte.is_ascii_uppercase());
     // A is the digit 0, with which no number begins.
-    let id = shortcode(text).filter(|_| (is_asked || is_usual) && !text.starts_with('A'))?;
+    let id = shortcode(text).filter(|_| (is_requested || is_usual) && !text.starts_with('A'))?;
     let hints = base64url(text).ok().map(Hint::AlsoBase64Url).into_iter().collect();
     let pasted = Pasted::Ids { ids: vec![post(id, Form::Base64Url)], hints };
     under(INSTAGRAM, id, now_ms).is_plausible().then_some(pasted)

@@ -1,6 +1,5 @@
-//! Ids in links and mentions. Where a service puts its ids is a table; a link is taken apart at its
-//! slashes, for which a full reader of addresses, with its tables of Unicode, would be too much in
-//! the page.
+//! Ids in links and mentions. A table says where each service puts its ids. A link is split at its slashes, because a
+//! full URL parser with its Unicode tables would be too large for the page.
 //!
 //! Sources: Discord, *API reference: Message formatting* and *Image formatting*.
 
@@ -48,13 +47,13 @@ impl fmt::Display for Names {
     }
 }
 
-/// Whose links there are.
+/// A service whose links contain ids.
 struct Service {
     name: &'static str,
     layout: Layout,
-    /// Its hosts, each with all below it.
+    /// Its domains, each with all subdomains.
     hosts: &'static [&'static str],
-    /// A part of a path, and what the parts after it name.
+    /// A path segment, and what the segments after it identify.
     paths: &'static [(&'static str, &'static [Names])],
     example: &'static str,
 }
@@ -96,7 +95,7 @@ const MENTIONS: [(&str, Names); 7] = [
     ("/", Names::Command),
 ];
 
-/// The id of a mention in a message of Discord's; `None` where the text is none.
+/// The id in a Discord mention; `None` if the text is not a mention.
 pub fn mention(text: &str) -> Option<Result<Vec<Reading>, ReadError>> {
     let text = text.strip_prefix('<')?.strip_suffix('>')?;
     let (rest, names) =
@@ -109,7 +108,7 @@ pub fn mention(text: &str) -> Option<Result<Vec<Reading>, ReadError>> {
     }))
 }
 
-/// The ids in `CHANNEL-MESSAGE`, which Discord's “Copy ID” gives with Shift held; `None` where the text is another.
+/// The ids in `CHANNEL-MESSAGE`, which Discord's “Copy ID” gives with Shift held; `None` for any other text.
 pub fn pair(text: &str) -> Option<Result<Vec<Reading>, ReadError>> {
     let (channel, message) = text.split_once('-')?;
     let reading = |digits: &str, names| {
@@ -168,7 +167,7 @@ fn of_mastodon(path: &str) -> Option<Reading> {
     Some(Reading { id, form: Form::Link, names: Some(Names::Post), layout: Some(MASTODON) })
 }
 
-/// The host of a link, in small letters, and its path; `None` where the text is no link.
+/// The host of a link, in lower case, and its path; `None` if the text is not a link.
 fn parts(text: &str) -> Option<(String, &str)> {
     // What stands between angle brackets in a message is a link without a preview.
     let text = text.trim_start_matches(['<', '(']).trim_end_matches(['>', ')', '.', '!']);
@@ -177,7 +176,7 @@ fn parts(text: &str) -> Option<(String, &str)> {
         None => (false, text),
     };
     let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
-    // Without a scheme it takes a point in the host and a path to tell a link from other text.
+    // Without a scheme, a link needs a dot in the host and a path.
     if !has_scheme && (path.is_empty() || !authority.contains('.')) {
         return None;
     }
@@ -216,7 +215,7 @@ impl Service {
     }
 }
 
-/// A number of decimal digits; `None` where there are others.
+/// Parses decimal digits; `None` if there are other characters.
 fn id(digits: &str) -> Option<Result<u64, ReadError>> {
     let is_decimal = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
     is_decimal.then(|| digits.parse().map_err(|_| ReadError::TooLarge))

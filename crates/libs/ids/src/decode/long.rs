@@ -26,7 +26,7 @@ const BASE_62: &str = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstu
 /// When the time of a KSUID begins, in seconds since 1970.
 const KSUID_EPOCH: u64 = 1_400_000_000;
 
-/// The long id that a text is, also as MongoDB prints one: `ObjectId("…")`, `{"$oid": "…"}`.
+/// Decodes a long id, also as MongoDB prints one: `ObjectId("…")`, `{"$oid": "…"}`.
 pub fn long(text: &str) -> Option<Long> {
     let inner = text.split_once("ObjectId(").or_else(|| text.split_once("$oid"));
     let text = match inner {

@@ -1,11 +1,11 @@
 //! Decoding what a person pastes: text to ids ([`read`]), and an id to what it says under a layout
 //! ([`under`]).
 //!
-//! An id is written as a decimal, as a hexadecimal number, as base64url of its eight bytes (RFC 4648,
-//! section 5, the most significant byte first), as a mention of Discord's (`<@80351110224678912>`) or
-//! stands in a link of Discord, Twitter, Instagram or Mastodon. What may have been meant otherwise is said
-//! ([`Hint`]); what is no id says why, and what would be right ([`ReadError`]). A UUID is recognised
-//! ([`Pasted::Uuid`]), because it is what is pasted by mistake; so are other long ids ([`long()`]).
+//! An id is written as a decimal, as a hexadecimal number, as base64url of its eight bytes (RFC 4648, section 5, the
+//! most significant byte first), as a Discord mention (`<@80351110224678912>`), or in a link of Discord, Twitter,
+//! Instagram or Mastodon. A [`Hint`] names another possible reading. A [`ReadError`] says why a text is not an id, and
+//! what would be right. A UUID is recognised ([`Pasted::Uuid`]) because people paste one by mistake, and so are other
+//! long ids ([`long()`]).
 //!
 //! No clock is read: the caller passes the time.
 
@@ -54,25 +54,25 @@ pub struct Reading {
     pub layout: Option<Layout>,
 }
 
-/// What a text may have meant besides.
+/// Another possible reading of a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hint {
     /// Sixteen digits, read as a decimal, are also a hexadecimal number of 64 bits: this one.
     AlsoHexadecimal(u64),
     /// Eleven characters, read in another way, are also base64url of this one.
     AlsoBase64Url(u64),
-    /// Above 2^53, and just what JavaScript or a spreadsheet makes of an id near it.
+    /// It is above 2^53, and looks like an id that JavaScript or a spreadsheet has rounded.
     PerhapsRounded,
 }
 
 /// What a text holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Pasted {
-    /// One id, or as many as a link has, in its order; and what else one may have been.
+    /// One id, or all ids of a link in their order.
     Ids {
         /// At least one.
         ids: Vec<Reading>,
-        /// Of a single id.
+        /// Other possible readings, if there is a single id.
         hints: Vec<Hint>,
     },
     /// A UUID: 128 bits, so no id of any layout.
@@ -159,14 +159,14 @@ pub enum ReadError {
     /// A link of a known service without an id.
     #[error("this link has no id of {service}: one has {example}")]
     NoIdInLink {
-        /// Whose link it is.
+        /// The name of the service.
         service: &'static str,
         /// What a link with ids looks like.
         example: &'static str,
     },
 }
 
-/// Reads what somebody has pasted: at most [`TEXT_MAX`] bytes, with white space and quotes around it.
+/// Parses pasted text of at most [`TEXT_MAX`] bytes. White space and quotes around it are ignored.
 ///
 /// Digits alone are a decimal number. With `0x` before them, or where a letter from a to f is among
 /// them, up to sixteen are a hexadecimal one. Eleven other characters are base64url.
@@ -202,7 +202,7 @@ pub fn read(text: &str) -> Result<Pasted, ReadError> {
 ///
 /// # Errors
 /// When there is no id in it.
-pub fn read_for(text: &str, asked: Option<Layout>, now_ms: u64) -> Result<Pasted, ReadError> {
+pub fn read_for(text: &str, requested: Option<Layout>, now_ms: u64) -> Result<Pasted, ReadError> {
     let read = read(text);
     let is_code = match &read {
         Ok(Pasted::Ids { ids, .. }) => ids[0].form == Form::Base64Url,
@@ -211,10 +211,10 @@ pub fn read_for(text: &str, asked: Option<Layout>, now_ms: u64) -> Result<Pasted
             Err(ReadError::BitsToSpare | ReadError::Length { .. } | ReadError::Strange { .. })
         ),
     };
-    if !is_code || asked.is_some_and(|layout| layout != INSTAGRAM) {
+    if !is_code || requested.is_some_and(|layout| layout != INSTAGRAM) {
         return read;
     }
-    instagram::bare(unwrapped(text), asked.is_some(), now_ms).map_or(read, Ok)
+    instagram::bare(unwrapped(text), requested.is_some(), now_ms).map_or(read, Ok)
 }
 
 /// A text without white space and quotes around it. Exports write `="…"` to keep a spreadsheet from

@@ -1,4 +1,4 @@
-//! An id alone: a number in one of three forms. And a UUID, which is none.
+//! Parses a bare id, which is decimal, hexadecimal or base64url, and recognises UUIDs.
 
 use super::{Form, Hint, ReadError};
 
@@ -8,10 +8,10 @@ const BASE64_CHARACTERS: usize = 11;
 /// A run of so many decimal digits is an id, and not a part of a word.
 pub(super) const SNOWFLAKE_DIGITS_MIN: usize = 15;
 
-/// The greatest whole number up to which JavaScript's numbers have them all.
+/// JavaScript's `Number.MAX_SAFE_INTEGER`: up to here, every integer is exact.
 const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
 
-/// The number that a text is, in which form, and what else it may be.
+/// Parses a number. Returns it with its form and its other possible readings.
 pub fn read(text: &str) -> Result<(u64, Form, Vec<Hint>), ReadError> {
     if text.strip_prefix('-').is_some_and(is_decimal) {
         let same_bits = text.parse::<i64>().ok().map(i64::cast_unsigned);
@@ -27,9 +27,9 @@ pub fn read(text: &str) -> Result<(u64, Form, Vec<Hint>), ReadError> {
         return read(&digits);
     }
     if let Some(digits) = text.strip_prefix("0x").or_else(|| text.strip_prefix("0X")) {
-        let strange = digits.chars().find(|c| !c.is_ascii_hexdigit());
+        let invalid = digits.chars().find(|c| !c.is_ascii_hexdigit());
         // One text of base64url in 2,048 begins like this too.
-        return match (strange, base64url(text).ok()) {
+        return match (invalid, base64url(text).ok()) {
             (Some(_), Some(id)) => Ok((id, Form::Base64Url, Vec::new())),
             (Some(character), None) => Err(ReadError::Strange { character }),
             (None, _) if digits.is_empty() => Err(ReadError::Strange { character: 'x' }),
@@ -72,8 +72,8 @@ fn decimal_hints(digits: &str, id: u64) -> Vec<Hint> {
     hints
 }
 
-/// Whether a large number is one that a program prints of a double. A spreadsheet keeps 15 digits.
-/// JavaScript keeps as few as tell the double from its neighbours (ECMA-262, Number::toString).
+/// Whether a large number looks like a printed double. A spreadsheet keeps 15 digits. JavaScript keeps the fewest
+/// digits that distinguish the double from its neighbours (ECMA-262, Number::toString).
 fn is_rounded(id: u64) -> bool {
     let double = id as f64;
     let nearest = |unit: u64| (double as u64).saturating_add(unit / 2) / unit * unit;
@@ -82,8 +82,7 @@ fn is_rounded(id: u64) -> bool {
     shortest == Some(id) || id.is_multiple_of(10_u64.pow(id.ilog10() - 14))
 }
 
-/// Whether a text is a number as programs write it that know no large whole ones: `1.76E+17`, also
-/// with a decimal comma.
+/// Whether a text is a floating-point number such as `1.76E+17`, also with a decimal comma.
 fn is_inexact(text: &str) -> bool {
     let text = text.trim_start_matches('-');
     let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
@@ -109,14 +108,14 @@ fn ungrouped(text: &str) -> Option<String> {
     Some(groups.concat()).filter(|digits| is_grouped && is_decimal(digits))
 }
 
-/// Whether a text is digits with something between them, as a list holds several, or has more than an id.
+/// Whether a text is digits with separators, as in a list, or has an id with other text around it.
 fn is_separated(text: &str) -> bool {
     text.split(is_separator).all(|group| group.is_empty() || is_decimal(group))
         || text.split(|c: char| !c.is_ascii_digit()).any(|run| run.len() >= SNOWFLAKE_DIGITS_MIN)
 }
 
-/// The number of eleven characters of base64url, with or without padding. Eleven characters want no
-/// decoder for streams of bytes; the tests compare with one.
+/// Decodes eleven characters of base64url, with or without padding. That is too little to need a library's decoder; the
+/// tests compare with one.
 pub(super) fn base64url(text: &str) -> Result<u64, ReadError> {
     let text = text.strip_suffix('=').unwrap_or(text);
     let mut bits: u128 = 0;

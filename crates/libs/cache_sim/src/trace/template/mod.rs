@@ -63,7 +63,7 @@ impl Template {
             variables[0].syntax = Syntax::Text;
         }
         let names = places.map(|at| Some(["$", &variables[at?].name].concat()));
-        Some(Template { prefix, variables, description: fields::said("log_format", names) })
+        Some(Template { prefix, variables, description: fields::describe("log_format", names) })
     }
 
     /// Whether a list of fields has every role that the template has.

@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-/// An address in its one spelling.
+/// An IP address in canonical form, and its port.
 #[derive(Clone, Copy)]
 pub struct Address {
     pub ip: IpAddr,
@@ -18,7 +18,7 @@ impl Address {
             .or_else(|| Address::with_port(text.as_bytes()))
     }
 
-    /// An address that ends in a port. Without brackets, only a log's format tells that of `2001:db8::7:443`.
+    /// An address that ends in a port. Without brackets, `2001:db8::7:443` is ambiguous, so the log's format decides.
     pub fn with_port(text: &[u8]) -> Option<Address> {
         let (host, port) = bare(text)?.rsplit_once(':')?;
         Some(Address { port: Some(port.parse().ok()?), ip: ip(host)? })

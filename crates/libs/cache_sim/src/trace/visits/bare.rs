@@ -1,4 +1,4 @@
-//! Client and time in a line whose fields have no names. Their looks and their neighbours tell them.
+//! Finds client and time in a line whose fields have no names, by their shapes and their neighbours.
 
 use super::super::access::{is_address, is_decimal, is_method, is_number, is_quoted, is_timers};
 use super::super::line::request_line;
@@ -15,14 +15,14 @@ const SERVER_PORTS: [u16; 4] = [80, 443, 8080, 8443];
 pub struct Bare<'a> {
     line: &'a [u8],
     words: Vec<Word<'a>>,
-    /// The place of the request, or of its method.
+    /// The index of the request, or of its method.
     pub request: Option<usize>,
 }
 
 /// An address, or a list of them, in a line.
 #[derive(Clone, Copy)]
-struct Spot {
-    /// The places of its first and its last field.
+struct AddressSpan {
+    /// The indices of its first and its last field.
     first: usize,
     last: usize,
     address: Address,
@@ -32,11 +32,11 @@ pub fn is_request(word: &Word) -> bool {
     is_quoted(word) && request_line(word.text).is_some()
 }
 
-fn name(place: usize) -> String {
-    format!("field {}", place + 1)
+fn name(index: usize) -> String {
+    format!("field {}", index + 1)
 }
 
-impl Spot {
+impl AddressSpan {
     fn sender(self) -> Sender {
         Sender::at(name(self.first), self.address)
     }
@@ -69,10 +69,10 @@ impl<'a> Bare<'a> {
 
     /// Adds the fields to those with names, by their numbers.
     pub fn number(&self, fields: &mut Fields, clock: Clock) {
-        for (place, word) in self.words.iter().enumerate() {
+        for (index, word) in self.words.iter().enumerate() {
             let rest = &self.line[self.start(word)..];
             let value = clock.date(rest).map_or(word.text, |stamp| &rest[..stamp.length]);
-            fields.push(name(place).as_bytes(), value);
+            fields.push(name(index).as_bytes(), value);
         }
     }
 
@@ -83,13 +83,13 @@ impl<'a> Bare<'a> {
     pub fn record(&self, clock: Clock) -> Record {
         let before = &self.words[..self.request.unwrap_or(self.words.len())];
         // A prefix has the time at which the line was shipped. The server's own time stands in brackets.
-        let own = |(place, word): (usize, &Word)| {
-            Some((place, word.opening.and_then(|_| clock.read(word.text))?))
+        let own = |(index, word): (usize, &Word)| {
+            Some((index, word.opening.and_then(|_| clock.read(word.text))?))
         };
         let own = before.iter().enumerate().rev().find_map(own);
-        let time = own.or_else(|| self.time(clock)).map(|(place, stamp)| (name(place), stamp));
+        let time = own.or_else(|| self.time(clock)).map(|(index, stamp)| (name(index), stamp));
         let known = self.request.and_then(|at| self.known(at));
-        Record { time, ..known.unwrap_or_else(|| self.senders(own.map(|(place, _)| place))) }
+        Record { time, ..known.unwrap_or_else(|| self.senders(own.map(|(index, _)| index))) }
     }
 
     fn time(&self, clock: Clock) -> Option<(usize, Stamp)> {
@@ -98,14 +98,14 @@ impl<'a> Bare<'a> {
         }
         // After a request, a large number is a size.
         let mut before = self.words.iter().enumerate().take(self.request.unwrap_or(usize::MAX));
-        before.find_map(|(place, word)| Some((place, clock::since_1970(word.text)?)))
+        before.find_map(|(index, word)| Some((index, clock::since_1970(word.text)?)))
     }
 
     /// The senders in the formats that have them at a fixed distance from the request.
     fn known(&self, at: usize) -> Option<Record> {
         let (before, after) = (&self.words[..at], &self.words[at + 1..]);
-        let sender = |place: usize, read: fn(&[u8]) -> Option<Address>| {
-            Some(Sender::at(name(place), read(self.words.get(place)?.text)?))
+        let sender = |index: usize, read: fn(&[u8]) -> Option<Address>| {
+            Some(Sender::at(name(index), read(self.words.get(index)?.text)?))
         };
         let direct = |peer| Record { peer: Some(peer), ..Record::default() };
         // AWS load balancers: client, target, three durations, two statuses and two sizes.
@@ -133,9 +133,9 @@ impl<'a> Bare<'a> {
         }
         let sizes = after.windows(2).position(|two| two.iter().all(is_number))? + at + 1;
         let mut rest = sizes..self.words.len();
-        let list = rest.find(|&place| is_quoted(&self.words[place]))?;
-        let mut plain = rest.rev().filter(|&place| !is_quoted(&self.words[place]));
-        let peer = plain.find_map(|place| sender(place, Address::with_port));
+        let list = rest.find(|&index| is_quoted(&self.words[index]))?;
+        let mut plain = rest.rev().filter(|&index| !is_quoted(&self.words[index]));
+        let peer = plain.find_map(|index| sender(index, Address::with_port));
         Some(Record {
             peer,
             forwarded: sender(list, Address::of_list),
@@ -144,17 +144,17 @@ impl<'a> Bare<'a> {
         })
     }
 
-    /// The senders in any other format, whose time in brackets may be at a place.
+    /// The senders in any other format. `time` is the index of the time in brackets, if there is one.
     fn senders(&self, time: Option<usize>) -> Record {
         let at = self.request.unwrap_or(self.words.len());
-        let spots = self.spots();
+        let spans = self.spans();
         // In the common log format, a dash and the user stand between the client and the time.
         let host = time
             .and_then(|time| time.checked_sub(3))
             .filter(|host| self.words[host + 1].text == b"-");
         let is_server =
-            |spot: &Spot| spot.address.port.is_some_and(|it| SERVER_PORTS.contains(&it));
-        let find = |is_it: &dyn Fn(&Spot) -> bool| spots.iter().position(is_it);
+            |span: &AddressSpan| span.address.port.is_some_and(|it| SERVER_PORTS.contains(&it));
+        let find = |is_it: &dyn Fn(&AddressSpan) -> bool| spans.iter().position(is_it);
         let peer = match host {
             Some(host) => find(&|it| it.last == host)
                 .or_else(|| find(&|it| it.last < host && it.address.port.is_none())),
@@ -167,29 +167,32 @@ impl<'a> Bare<'a> {
         // nginx's format `main` has referrer, browser and X-Forwarded-For in quotes.
         let third = (at + 1..self.words.len()).filter(|&it| is_quoted(&self.words[it])).nth(2);
         let others =
-            spots.iter().enumerate().filter(|(nth, _)| Some(*nth) != peer).map(|(_, it)| *it);
+            spans.iter().enumerate().filter(|(nth, _)| Some(*nth) != peer).map(|(_, it)| *it);
         // The address of an upstream server has a port.
         let others = others
             .filter(|it| it.address.port.is_none() || !it.address.is_private() && !is_server(it));
-        let (forwarded, others): (Vec<Spot>, Vec<Spot>) =
+        let (forwarded, others): (Vec<AddressSpan>, Vec<AddressSpan>) =
             others.partition(|it| Some(it.first) == third);
         Record {
-            peer: peer.map(|nth| spots[nth].sender()).or_else(named),
+            peer: peer.map(|nth| spans[nth].sender()).or_else(named),
             forwarded: forwarded.first().map(|it| it.sender()),
-            other: others.into_iter().min_by_key(|it| it.address.is_private()).map(Spot::sender),
+            other: others
+                .into_iter()
+                .min_by_key(|it| it.address.is_private())
+                .map(AddressSpan::sender),
             ..Record::default()
         }
     }
 
-    fn spots(&self) -> Vec<Spot> {
+    fn spans(&self) -> Vec<AddressSpan> {
         let is_haproxy = self.words.iter().any(|word| is_timers(word.text));
-        let mut spots: Vec<Spot> = Vec::new();
-        for (place, word) in self.words.iter().enumerate() {
+        let mut spans: Vec<AddressSpan> = Vec::new();
+        for (index, word) in self.words.iter().enumerate() {
             // syslog names the machine, and then the program with a colon.
-            let next = self.words.get(place + 1).map_or(&[][..], |next| next.text);
+            let next = self.words.get(index + 1).map_or(&[][..], |next| next.text);
             let is_machine =
-                next.ends_with(b":") && Address::read(next).is_none() && self.request > Some(place);
-            if Some(place) == self.request
+                next.ends_with(b":") && Address::read(next).is_none() && self.request > Some(index);
+            if Some(index) == self.request
                 || is_machine
                 || !word.text.iter().any(|it| b".:".contains(it))
             {
@@ -199,22 +202,22 @@ impl<'a> Bare<'a> {
             let signs: &[u8] = if is_quoted(word) { b"" } else { b" |{}" };
             let mut pieces = word.text.split(|byte| signs.contains(byte));
             let with_port =
-                (is_haproxy && spots.is_empty()).then(|| Address::with_port(word.text)).flatten();
+                (is_haproxy && spans.is_empty()).then(|| Address::with_port(word.text)).flatten();
             let Some(address) = with_port.or_else(|| pieces.find_map(Address::of_list)) else {
                 continue;
             };
-            match spots.last_mut() {
+            match spans.last_mut() {
                 Some(list)
-                    if list.last + 1 == place && self.words[list.last].text.ends_with(b",") =>
+                    if list.last + 1 == index && self.words[list.last].text.ends_with(b",") =>
                 {
-                    list.last = place;
+                    list.last = index;
                     if list.address.is_private() && !address.is_private() {
                         list.address = address;
                     }
                 }
-                _ => spots.push(Spot { first: place, last: place, address }),
+                _ => spans.push(AddressSpan { first: index, last: index, address }),
             }
         }
-        spots
+        spans
     }
 }

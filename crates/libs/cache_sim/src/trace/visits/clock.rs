@@ -40,7 +40,7 @@ impl Clock {
         self.date(text.strip_prefix(b"[").unwrap_or(text)).or_else(|| since_1970(text))
     }
 
-    /// The first date that begins a field of a line, and its place. One with a year comes before any without.
+    /// The first date that begins a field of a line, and its offset. A date with a year is preferred.
     pub fn find(self, line: &[u8]) -> Option<(usize, Stamp)> {
         let is_gap = |byte: &u8| b" \t[\",;|>".contains(byte);
         let starts = (0..line.len()).filter(|&at| line[..at].last().is_none_or(is_gap));
@@ -167,7 +167,7 @@ fn zone(text: &mut &[u8]) -> Option<i64> {
     Some(sign * (hours * 60 + minutes) as i64)
 }
 
-/// Takes the places after a point off a text, and returns them as milliseconds. Python and Java write a comma.
+/// Consumes the decimal fraction of a second, and returns it as milliseconds. Python and Java write a comma.
 fn fraction(text: &mut &[u8]) -> u64 {
     let (&[sign @ (b'.' | b',')], mut rest) = text.split_at(text.len().min(1)) else { return 0 };
     let places = run(&mut rest, u8::is_ascii_digit);
@@ -197,13 +197,13 @@ fn name(text: &mut &[u8], names: &[&str]) -> Option<usize> {
     Some(nth)
 }
 
-/// Takes one to three of some signs off a text, and returns the first.
-fn gap(text: &mut &[u8], signs: &[u8]) -> Option<u8> {
-    let taken = run(text, |byte| signs.contains(byte));
+/// Consumes one to three separator characters, and returns the first.
+fn gap(text: &mut &[u8], separators: &[u8]) -> Option<u8> {
+    let taken = run(text, |byte| separators.contains(byte));
     taken.first().copied().filter(|_| taken.len() <= 3)
 }
 
-/// Takes a sign and two digits off a text.
+/// Consumes a separator and two digits.
 fn pair(text: &mut &[u8], sign: &[u8]) -> Option<u64> {
     let (number, rest) = text.strip_prefix(sign)?.split_at_checked(2)?;
     digits(number).inspect(|_| *text = rest)

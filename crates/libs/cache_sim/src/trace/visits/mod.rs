@@ -26,7 +26,7 @@ const TIME_BITS: u32 = 44;
 const CLIENTS_MAX: usize = 1 << (64 - TIME_BITS);
 /// A header is among so many first lines.
 const HEADER_LINES: u64 = 20;
-/// So many first lines offer their fields, and so many requests show which sender is the client.
+/// The number of first lines whose fields are offered, and of first requests that decide which sender is the client.
 const SAMPLE: usize = 1_000;
 /// No share is smaller than one client in 2⁶: a client with too many requests would never fit.
 const HALVINGS_MAX: u32 = 6;
@@ -44,19 +44,19 @@ impl Share {
     }
 }
 
-/// What shows a line to be a request.
+/// The evidence that a line is a request.
 #[derive(Clone, Copy, PartialEq)]
-enum Sign {
+enum Evidence {
     Method,
     NamedClient,
     None,
 }
 
-/// The requests of a share of a log's clients. Where memory is full, half of the clients are put off for another
-/// reading. So each client is seen with all its requests.
+/// The requests of a share of a log's clients. When memory is full, half of the clients are deferred to another pass
+/// over the log. So each client is seen with all its requests.
 #[derive(Default)]
 pub struct Visits {
-    /// The shares that need another reading.
+    /// The shares that need another pass.
     pub put_off: Vec<Share>,
     /// The requests of this share that found no room.
     pub left_out: u64,
@@ -68,7 +68,7 @@ pub struct Visits {
     pub times: Option<(u64, u64)>,
     /// Whether some time is not a whole second.
     pub has_fractions: bool,
-    /// What was taken for what.
+    /// Which fields were used.
     pub reading: Reading,
     choice: Choice,
     share: Share,
@@ -90,8 +90,8 @@ impl Visits {
         Visits { choice, share, requests_max: requests_max.max(16), ..Visits::default() }
     }
 
-    /// Shows each client's name, and its requests as ascending milliseconds since 1970. The caller lends its sort,
-    /// so that a program needs no second one.
+    /// Calls `show` with each client's name, and its requests as ascending milliseconds since 1970. The caller passes
+    /// its sort function, so that the binary needs no second one.
     pub fn each_client(mut self, sort: fn(&mut [u64]), mut show: impl FnMut(&str, &[u64])) {
         sort(&mut self.visits);
         for visits in self.visits.chunk_by_mut(|one, next| one >> TIME_BITS == next >> TIME_BITS) {
@@ -124,7 +124,7 @@ impl Visits {
             return Ok(());
         }
         let is_sampled = number <= SAMPLE as u64;
-        let (mut record, sign) = self.record(line, self.choice.is_day_first, is_sampled);
+        let (mut record, evidence) = self.record(line, self.choice.is_day_first, is_sampled);
         record.time.take_if(|(_, stamp)| stamp.millis >> TIME_BITS != 0);
         if record.time.is_none() && self.reading.other_order.is_none() {
             let mut fits =
@@ -132,11 +132,11 @@ impl Visits {
             self.reading.other_order = [true, false].into_iter().find(&mut fits);
         }
         let is_row = self.header.is_some() && self.fields.bare != line;
-        self.has_methods |= sign == Sign::Method;
+        self.has_methods |= evidence == Evidence::Method;
         // A container writes its messages and errors between its requests. They have times and addresses too.
         let is_message = self.has_methods && !self.fields.bare.is_empty();
         let is_blank = !is_row && !record.has_sender() && record.time.is_none();
-        if sign == Sign::None
+        if evidence == Evidence::None
             && (is_message || is_blank)
             && !matches!(parser.read(line, |_| ())?, Parsed::Request(()))
         {
@@ -156,26 +156,26 @@ impl Visits {
         Ok(())
     }
 
-    /// What a line says, and why it is a request. It leaves the line's fields behind.
+    /// Parses a line. Returns its record, and the evidence that it is a request. Its fields stay in `self.fields`.
     fn record(
         &mut self,
         line: &[u8],
         is_day_first: Option<bool>,
         is_sampled: bool,
-    ) -> (Record, Sign) {
+    ) -> (Record, Evidence) {
         let clock = Clock { is_day_first };
         self.fields.split(line, self.header.as_mut());
         let text = std::mem::take(&mut self.fields.bare);
         let bare = Bare::new(&text);
         let (named, found) =
             (Record::named(&self.fields, &mut self.names, clock), bare.record(clock));
-        let sign = match bare.request {
-            Some(_) => Sign::Method,
-            None if named.has_sender() => Sign::NamedClient,
-            None => Sign::None,
+        let evidence = match bare.request {
+            Some(_) => Evidence::Method,
+            None if named.has_sender() => Evidence::NamedClient,
+            None => Evidence::None,
         };
         // A whole line of an access log counts more than its wrapping, and than what looks like a label in it.
-        let is_whole = sign == Sign::Method && found.has_sender() && found.time.is_some();
+        let is_whole = evidence == Evidence::Method && found.has_sender() && found.time.is_some();
         let mut record = if is_whole { found.or(named) } else { named.or(found) };
         if is_sampled || self.choice.client.is_some() || self.choice.time.is_some() {
             bare.number(&mut self.fields, clock);
@@ -191,14 +191,14 @@ impl Visits {
             record.time = self.choice.stamp(&self.fields, clock);
         }
         self.fields.bare = text;
-        (record, sign)
+        (record, evidence)
     }
 
     /// Adds the requests that wait.
     pub(super) fn settle(&mut self) {
         let trust = *self.trust.get_or_insert_with(|| Trust::of(&self.waiting));
         for mut record in std::mem::take(&mut self.waiting) {
-            let is_forwarded = trust.believes(&record);
+            let is_forwarded = trust.trusts_forwarded(&record);
             if let Some(ignored) = record.forwarded.take_if(|_| !is_forwarded) {
                 self.reading.ignored.get_or_insert(ignored.field);
             }

@@ -36,7 +36,7 @@ pub struct Offer {
     pub is_time: bool,
 }
 
-/// What was taken for what, in all shares.
+/// Which fields were used, over all shares.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reading {
     /// The fields of the first lines.
@@ -45,7 +45,7 @@ pub struct Reading {
     pub clients: Vec<(String, u64, bool)>,
     /// The field that gave the first time.
     pub time: Option<String>,
-    /// A field with forwarded addresses that were not believed.
+    /// A field with forwarded addresses that were not trusted.
     pub ignored: Option<String>,
     /// The client and the time of the first requests.
     pub first: Vec<(String, String)>,

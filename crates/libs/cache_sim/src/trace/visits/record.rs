@@ -24,7 +24,7 @@ pub struct Record {
     pub peer: Option<Sender>,
     /// The sender that a proxy has passed on.
     pub forwarded: Option<Sender>,
-    /// Whether more than its place says that it is forwarded.
+    /// Whether more than its position shows that the address is forwarded.
     pub is_forwarded_sure: bool,
     /// A further address, of unknown meaning.
     pub other: Option<Sender>,
@@ -169,13 +169,13 @@ impl Trust {
     }
 
     /// Whether a record's client is its forwarded sender.
-    pub fn believes(self, record: &Record) -> bool {
+    pub fn trusts_forwarded(self, record: &Record) -> bool {
         let is_proxy = |peer: &Sender| if peer.is_private { self.private } else { self.public };
         record.forwarded.is_some() && record.peer.as_ref().is_none_or(is_proxy)
     }
 
     pub fn client(self, record: Record) -> Option<Sender> {
-        match self.believes(&record) {
+        match self.trusts_forwarded(&record) {
             true => record.forwarded,
             false => record.other.filter(|_| self.other).or(record.peer),
         }

@@ -1,4 +1,4 @@
-//! On which terms a response is stored: what can be decided when it comes is decided then.
+//! The policy of a stored response. It is computed once, when the response arrives.
 
 use super::age::{self, Exchange};
 use super::directives::Directives;
@@ -10,20 +10,20 @@ use super::{Request, Response, targeted, validation};
 /// What the standards leave to the operator of a cache.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// Where the origin does not say how long a response is fresh: for this part of the time for which
-    /// it had not changed, in percent. RFC 9111 §4.2.2 names 10.
+    /// The heuristic lifetime of a response without an explicit one, in percent of the time since its last
+    /// modification. RFC 9111 §4.2.2 names 10.
     pub heuristic_percent: u8,
-    /// The longest time that is guessed so, in seconds.
+    /// The longest heuristic lifetime, in seconds.
     pub heuristic_s_max: u32,
-    /// How long an error that says nothing about it is kept, in seconds: negative caching, of the
-    /// statuses for which RFC 9110 §15.1 allows it.
+    /// How long an error without an explicit lifetime is cached, in seconds. This is negative caching, for the statuses
+    /// that RFC 9110 §15.1 allows.
     pub negative_s: u32,
-    /// How long a stale response serves while the origin cannot be reached, where it does not say so
-    /// itself, in seconds (RFC 9111 §4.2.4). One that was never fresh does not.
+    /// How long a stale response is served while the origin is unreachable, in seconds, unless its directives decide
+    /// (RFC 9111 §4.2.4). This does not apply to a response that was never fresh.
     pub disconnected_s: u32,
-    /// Whether a response with `Set-Cookie` is stored like any other, which RFC 9111 §7.3 allows.
-    /// Otherwise only where it keeps the cookie out of stores: by `no-cache="Set-Cookie"`. That it is
-    /// `public` says little: many origins say it of everything.
+    /// Whether a response with `Set-Cookie` is stored like any other, which RFC 9111 §7.3 allows. Otherwise it is
+    /// stored only if it excludes the cookie, as with `no-cache="Set-Cookie"`. `public` is not enough, because many
+    /// origins send it on everything.
     pub keeps_cookies: bool,
 }
 
@@ -39,10 +39,10 @@ impl Default for Rules {
     }
 }
 
-/// All that the uses of a stored response have to look at. Times are in milliseconds.
+/// When a stored response may be served. Times are in milliseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Terms {
-    /// When its age was nothing.
+pub struct CachePolicy {
+    /// The instant at which its age was zero.
     pub born_ms: i64,
     /// For how long it is fresh from then on.
     pub fresh_ms: i64,
@@ -56,35 +56,37 @@ pub struct Terms {
     pub is_always_validated: bool,
 }
 
-/// Whether a response may be stored, and on which terms.
+/// Decides whether a response may be stored, and returns its policy.
 ///
 /// # Errors
 ///
-/// With the reason where it may not.
+/// The reason why it may not be stored.
 pub fn keep<Q: Fields, S: Fields>(
     rules: &Rules,
     request: &Request<'_, Q>,
     response: &Response<'_, S>,
     exchange: Exchange,
-) -> Result<Terms, Refusal> {
+) -> Result<CachePolicy, Refusal> {
     let targeted =
         targeted::directives(response.fields).or_else(|| targeted::surrogate(response.fields));
     let directives = targeted.unwrap_or_else(|| Directives::of(response.fields));
     storability::check(rules, request, response, &directives)?;
     let calendar_ms = exchange.calendar_ms;
     let fresh = lifetime(rules, response, &directives, targeted.is_some(), calendar_ms);
-    let mut terms = Terms {
+    let mut terms = CachePolicy {
         born_ms: exchange.answered_ms - age::initial_ms(response.fields, &exchange),
         fresh_ms: fresh.ms(),
         is_always_validated: directives.no_cache,
-        ..Terms::stale(rules, &directives)
+        ..CachePolicy::stale(rules, &directives)
     };
     let has_cookie = request.fields.first("cookie").is_some();
-    if is_doubtful(&terms, fresh, has_cookie, exchange.answered_ms) && !directives.is_for_all() {
+    if is_doubtful(&terms, fresh, has_cookie, exchange.answered_ms)
+        && !directives.allows_shared_cache()
+    {
         terms.fresh_ms = 0;
     }
-    let is_passing_error = response.status >= 400 && !matches!(fresh, Lifetime::Explicit(_));
-    if terms.is_never_fresh() || is_passing_error {
+    let is_transient_error = response.status >= 400 && !matches!(fresh, Lifetime::Explicit(_));
+    if terms.is_never_fresh() || is_transient_error {
         // It may be one user's page, or an error that is over. Only the origin can allow its stale use.
         terms.disconnected_ms = terms.erring_ms;
     }
@@ -103,28 +105,29 @@ pub fn keep<Q: Fields, S: Fields>(
     }
 }
 
-/// Whether a lifetime is too weak a sign that a response is for other users too: it is a guess, or it is
-/// over on arrival. After a request with a cookie one of the two is enough.
-fn is_doubtful(terms: &Terms, lifetime: Lifetime, has_cookie: bool, arrived_ms: i64) -> bool {
-    let is_guess = matches!(lifetime, Lifetime::Heuristic(_));
-    let is_over = !terms.is_fresh(arrived_ms) && terms.revalidating_ms == 0 && terms.erring_ms == 0;
-    if has_cookie { is_guess || is_over } else { is_guess && is_over }
+/// Whether a lifetime is too weak a sign that a response is for other users too: it is heuristic, and it has expired on
+/// arrival. After a request with a cookie, one of the two is enough.
+fn is_doubtful(terms: &CachePolicy, lifetime: Lifetime, has_cookie: bool, arrived_ms: i64) -> bool {
+    let is_heuristic = matches!(lifetime, Lifetime::Heuristic(_));
+    let is_expired =
+        !terms.is_fresh(arrived_ms) && terms.revalidating_ms == 0 && terms.erring_ms == 0;
+    if has_cookie { is_heuristic || is_expired } else { is_heuristic && is_expired }
 }
 
-impl Terms {
-    /// What directives say about its use once it is stale; the rest is to be filled in.
+impl CachePolicy {
+    /// The windows in which the response may be served stale. The caller fills in the other fields.
     fn stale(rules: &Rules, directives: &Directives) -> Self {
-        // Stale only after asking, says the origin (RFC 9111 §5.2.2.2 and §5.2.2.8).
+        // The origin forbids serving it stale without validation (RFC 9111 §5.2.2.2 and §5.2.2.8).
         let is_forbidden =
             directives.no_cache || directives.must_revalidate || directives.proxy_revalidate;
         let ms = |seconds: Option<u32>| match seconds {
             Some(seconds) if !is_forbidden => i64::from(seconds) * 1000,
             _ => 0,
         };
-        // `s-maxage` implies `proxy-revalidate` (§5.2.2.10), but what is said beside it is meant for
-        // the same caches, and all of them take it so.
-        let is_silent = directives.s_maxage.is_none();
-        let disconnected = is_silent.then_some(rules.disconnected_s);
+        // `s-maxage` implies `proxy-revalidate` (§5.2.2.10), so it turns off the default window. An explicit `stale-…`
+        // directive with it is meant for the same shared caches, and still applies.
+        let allows_default = directives.s_maxage.is_none();
+        let disconnected = allows_default.then_some(rules.disconnected_s);
         let erring_ms = ms(directives.stale_if_error);
         Self {
             born_ms: 0,

@@ -1,4 +1,4 @@
-//! What can be wrong with a tree. No operation leaves such a tree; tests and laws look for it.
+//! The invariants of a tree. No operation violates them; tests and the lab's properties check that.
 
 use super::page::{Leaf, Page, PageId};
 use super::{Shape, Tree};
@@ -9,7 +9,7 @@ pub enum Violation {
     /// The keys of a page do not ascend.
     #[error("the keys of page {0} do not ascend")]
     Order(PageId),
-    /// A page has keys that belong elsewhere by the keys above it.
+    /// A page has keys outside the range that its ancestors' separator keys allow.
     #[error("page {0} has keys that belong in another page")]
     Bounds(PageId),
     /// A page holds more than its bytes.
@@ -38,18 +38,18 @@ pub enum Violation {
     /// A leaf is at another depth than the first.
     #[error("leaf {0} is at another depth than the others")]
     Depth(PageId),
-    /// A leaf does not name the one after it.
+    /// A leaf does not link to the next leaf.
     #[error("leaf {0} does not point to the next leaf")]
     Link(PageId),
-    /// What the tree counts is not what it has.
+    /// A stored count differs from the actual one.
     #[error("the tree counts {counted} rows, pages or leaves and has {found}")]
     Count {
-        /// What it says.
+        /// The stored count.
         counted: u32,
-        /// What is there.
+        /// The actual count.
         found: u32,
     },
-    /// What the tree has for its hash is not the hash of its pages.
+    /// The stored digest is not the hash of the pages.
     #[error("the digest does not match the pages")]
     Digest,
     /// A key is not found.
@@ -57,7 +57,7 @@ pub enum Violation {
     Lost(u128),
 }
 
-/// From which key on, and below which, the keys of a page must be.
+/// The inclusive lower and the exclusive upper bound of a page's keys.
 type Bounds = (Option<u128>, Option<u128>);
 
 /// A walk over the whole tree.
@@ -70,10 +70,10 @@ struct Walk {
 }
 
 impl Tree {
-    /// Looks at every page. Takes time in proportion to the tree.
+    /// Checks every page. It takes time in proportion to the tree.
     ///
     /// # Errors
-    /// The first flaw, from the root down and from left to right.
+    /// The first violation, from the root down and from left to right.
     pub fn check(&self) -> Result<(), Violation> {
         let mut walk = Walk::default();
         self.check_below(self.root, 1, (None, None), true, &mut walk)?;
@@ -81,8 +81,8 @@ impl Tree {
             Page::Leaf(leaf) => leaf.next,
             Page::Inner(_) => None,
         };
-        for (place, id) in walk.leaves.iter().enumerate() {
-            if link(id) != walk.leaves.get(place + 1).copied() {
+        for (index, id) in walk.leaves.iter().enumerate() {
+            if link(id) != walk.leaves.get(index + 1).copied() {
                 return Err(Violation::Link(*id));
             }
         }
@@ -104,7 +104,7 @@ impl Tree {
     ) -> Result<(), Violation> {
         let page = self.at(id);
         walk.pages += 1;
-        walk.digest = walk.digest.wrapping_add(page.weight(id));
+        walk.digest = walk.digest.wrapping_add(page.digest(id));
         self.check_page(id, page, bounds, is_edge)?;
         match page {
             Page::Leaf(leaf) => {
@@ -113,10 +113,10 @@ impl Tree {
                 if depth != self.height { Err(Violation::Depth(id)) } else { Ok(()) }
             }
             Page::Inner(inner) => {
-                for (place, child) in inner.children.iter().enumerate() {
-                    let from = place.checked_sub(1).map_or(bounds.0, |b| Some(inner.keys[b]));
-                    let below = inner.keys.get(place).copied().or(bounds.1);
-                    let is_edge = is_edge && place == inner.keys.len();
+                for (index, child) in inner.children.iter().enumerate() {
+                    let from = index.checked_sub(1).map_or(bounds.0, |b| Some(inner.keys[b]));
+                    let below = inner.keys.get(index).copied().or(bounds.1);
+                    let is_edge = is_edge && index == inner.keys.len();
                     self.check_below(*child, depth + 1, (from, below), is_edge, walk)?;
                 }
                 Ok(())
@@ -124,7 +124,7 @@ impl Tree {
         }
     }
 
-    /// Looks at the keys of one page, in time in proportion to them.
+    /// Checks the keys of one page, in linear time.
     fn check_page(
         &self,
         id: PageId,
@@ -139,7 +139,7 @@ impl Tree {
         check_bounds(id, page, bounds)
     }
 
-    /// Looks at how much a page holds, at once.
+    /// Checks the occupancy of a page, in constant time.
     fn check_size(&self, id: PageId, page: &Page, is_edge: bool) -> Result<(), Violation> {
         let shape = self.shape;
         let holds = page.keys().len() as u32;
@@ -157,20 +157,20 @@ impl Tree {
         Ok(())
     }
 
-    /// Looks at the way down to a key, at the leaf around it, and at whether it is found: what an
-    /// insertion can have spoilt, in time in proportion to the tree's height.
+    /// Checks what an insertion can have broken: the path from the root to a key, the keys around it in the leaf, and
+    /// that the key is found. It takes time in proportion to the tree's height.
     ///
     /// # Errors
-    /// The first flaw on the way.
+    /// The first violation on the path.
     pub fn check_way(&self, key: u128) -> Result<(), Violation> {
         let (mut id, mut bounds, mut is_edge, mut depth) = (self.root, (None, None), true, 1);
         loop {
             let page = self.at(id);
             self.check_size(id, page, is_edge)?;
             check_bounds(id, page, bounds)?;
-            let place = page.keys().partition_point(|between| *between <= key);
+            let index = page.keys().partition_point(|separator| *separator <= key);
             let around =
-                page.keys().get(place.saturating_sub(2)..(place + 2).min(page.keys().len()));
+                page.keys().get(index.saturating_sub(2)..(index + 2).min(page.keys().len()));
             if !around.is_none_or(|keys| keys.is_sorted_by(|a, b| a < b)) {
                 return Err(Violation::Order(id));
             }
@@ -178,17 +178,17 @@ impl Tree {
                 Page::Leaf(_) if depth != self.height => return Err(Violation::Depth(id)),
                 Page::Leaf(leaf) => return self.check_leaf(id, leaf, key, bounds.1),
                 Page::Inner(inner) => {
-                    bounds.0 = place.checked_sub(1).map_or(bounds.0, |b| Some(inner.keys[b]));
-                    bounds.1 = inner.keys.get(place).copied().or(bounds.1);
-                    is_edge &= place == inner.keys.len();
-                    id = inner.children[place];
+                    bounds.0 = index.checked_sub(1).map_or(bounds.0, |b| Some(inner.keys[b]));
+                    bounds.1 = inner.keys.get(index).copied().or(bounds.1);
+                    is_edge &= index == inner.keys.len();
+                    id = inner.children[index];
                     depth += 1;
                 }
             }
         }
     }
 
-    /// Looks at whether a leaf has a key and leads to the leaf after it.
+    /// Checks that a leaf has a key and links to the next leaf.
     fn check_leaf(
         &self,
         id: PageId,
@@ -208,7 +208,7 @@ impl Tree {
     }
 }
 
-/// Bytes in use, the most keys, the least, and whether there is something for each key.
+/// The bytes in use, the most and the fewest keys allowed, and whether the number of rows or children fits the keys.
 fn sizes(shape: Shape, page: &Page, holds: u32) -> (u32, u32, u32, bool) {
     match page {
         Page::Leaf(leaf) => {
@@ -216,7 +216,7 @@ fn sizes(shape: Shape, page: &Page, holds: u32) -> (u32, u32, u32, bool) {
             (shape.leaf_used(holds), most, most / 2, leaf.rows.len() == leaf.keys.len())
         }
         Page::Inner(inner) => {
-            // Of children a page that is half full has half; of keys, one fewer.
+            // A half-full page has half of the children, and one key fewer than that.
             let most = shape.inner_keys();
             let least = most.div_ceil(2).saturating_sub(1).max(1);
             (shape.inner_used(holds), most, least, inner.children.len() == inner.keys.len() + 1)
