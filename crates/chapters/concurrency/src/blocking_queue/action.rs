@@ -84,8 +84,8 @@ impl BlockingQueue {
             out.extend((!is_ended).then_some(Action::Close));
             out.extend((!is_ended).then_some(Action::Pill));
         }
-        out.extend(self.idle(state, Task::Put).map(|_| Action::Put));
-        out.extend(self.idle(state, Task::Get).map(|_| Action::Get));
+        out.extend(self.idle_thread(state, Task::Put).map(|_| Action::Put));
+        out.extend(self.idle_thread(state, Task::Get).map(|_| Action::Get));
         let is_alive = |thread: &Thread| {
             !matches!(state.thread(*thread).doing, Activity::Gone | Activity::Killed)
         };
@@ -101,10 +101,10 @@ impl BlockingQueue {
 
     pub(super) fn act(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
         match action {
-            Action::Close => self.lend_a_hand(state, Task::Close, 0, cx),
-            Action::Pill => self.lend_a_hand(state, Task::Pill, 0, cx),
-            Action::Put => self.lend_a_hand(state, Task::Put, 0, cx),
-            Action::Get => self.lend_a_hand(state, Task::Get, self.last_stage(), cx),
+            Action::Close => self.start_user_task(state, Task::Close, 0, cx),
+            Action::Pill => self.start_user_task(state, Task::Pill, 0, cx),
+            Action::Put => self.start_user_task(state, Task::Put, 0, cx),
+            Action::Get => self.start_user_task(state, Task::Get, self.last_stage(), cx),
             Action::KillHolder => {
                 let holders = state.buffers.iter().filter_map(|buffer| buffer.holder);
                 let living = |thread: &Thread| state.thread(*thread).doing != Activity::Killed;
@@ -119,9 +119,9 @@ impl BlockingQueue {
         }
     }
 
-    /// The thread that would carry out the user's task now. By hand, the queue's own threads put and get, so that a
-    /// blocked put can be followed by a get.
-    pub(super) fn idle(&self, state: &State, task: Task) -> Option<Thread> {
+    /// The idle thread that would run the user's task now. In manual mode the producers and consumers put and get, so
+    /// that a get can follow a blocked put.
+    pub(super) fn idle_thread(&self, state: &State, task: Task) -> Option<Thread> {
         let role = match task {
             Task::Put if self.is_by_hand() => Role::Producer,
             Task::Get if self.is_by_hand() => Role::Consumer(self.last_stage()),
@@ -130,16 +130,16 @@ impl BlockingQueue {
         state.all(Activity::Gone).find(|thread| self.role(*thread) == role)
     }
 
-    /// That thread comes to the queue like any other thread.
-    fn lend_a_hand(&self, state: &mut State, task: Task, at: u8, cx: &mut Cx<'_, Self>) {
-        let Some(hand) = self.idle(state, task) else { return };
-        let worker = state.thread_mut(hand);
+    /// Starts the user's task on an idle thread, which requests the lock like any other thread.
+    fn start_user_task(&self, state: &mut State, task: Task, at: u8, cx: &mut Cx<'_, Self>) {
+        let Some(thread) = self.idle_thread(state, task) else { return };
+        let worker = state.thread_mut(thread);
         worker.task = task;
         worker.at = at;
         if task == Task::Put {
-            self.offer(state, hand, cx);
+            self.offer(state, thread, cx);
         } else {
-            self.want_lock(state, hand, cx);
+            self.request_lock(state, thread, cx);
         }
     }
 

@@ -103,14 +103,14 @@ impl Lab for BlockingQueue {
             ending: knob.ending,
             memory: knob.memory,
         };
-        model.checked()
+        model.validated()
     }
 
     fn sabotage(&self, state: &State) -> Option<Action> {
         let mut menu = Vec::new();
         self.menu(state, &mut menu);
-        let is_whole = state.all(super::state::Activity::Killed).next().is_none();
-        menu.contains(&Action::KillHolder).then_some(Action::KillHolder).filter(|_| is_whole)
+        let is_none_killed = state.all(super::state::Activity::Killed).next().is_none();
+        menu.contains(&Action::KillHolder).then_some(Action::KillHolder).filter(|_| is_none_killed)
     }
 
     fn concerns(&self, law: &str) -> bool {
@@ -138,9 +138,8 @@ fn pace(kind: u8, mean: Span) -> Pace {
 }
 
 impl BlockingQueue {
-    /// Refuses what would stand still in time and never end: threads that need no time for
-    /// anything.
-    fn checked(self) -> Result<BlockingQueue, String> {
+    /// Rejects parameters under which no step takes time, because virtual time would never advance.
+    fn validated(self) -> Result<BlockingQueue, String> {
         let takes_time = self.step.as_micros() > 0
             || (self.arrivals != Pace::AtOnce && self.service != Pace::AtOnce);
         if takes_time {

@@ -22,44 +22,62 @@ const ASSUMPTIONS: &[&str] = &[
 /// As [`Formula::value`].
 type Value = fn(&[i64]) -> Result<f64, Cow<'static, str>>;
 
-/// An item that finds the queue full is lost. K is the capacity and one place for each consumer.
-const LOSING: &str = "M/M/1/K and M/M/c/K";
+/// An item that finds the queue full is lost. K is the queue's capacity plus one item per consumer.
+const LOSS_SYSTEM: &str = "M/M/1/K and M/M/c/K";
 /// The queue is never full.
-const OPEN: &str = "M/M/1 and M/M/c";
+const UNBOUNDED: &str = "M/M/1 and M/M/c";
 /// A producer that finds the queue full waits, and makes no items meanwhile.
-const WAITING: &str = "M/M/c/K with producers that wait";
+const BLOCKING: &str = "M/M/c/K with producers that wait";
 
 pub(super) const FORMULAS: &[Formula] = &[
-    form("loss", LOSING, "share of items that find the queue full", |k| losing(k, |s| s.loss)),
-    form("throughput", LOSING, "throughput, in items finished per second", |k| {
-        losing(k, |s| s.throughput)
+    formula("loss", LOSS_SYSTEM, "share of items that find the queue full", |k| {
+        loss_system(k, |s| s.loss)
     }),
-    form("throughput", WAITING, "throughput, in items finished per second", |k| {
+    formula("throughput", LOSS_SYSTEM, "throughput, in items finished per second", |k| {
+        loss_system(k, |s| s.throughput)
+    }),
+    formula("throughput", BLOCKING, "throughput, in items finished per second", |k| {
         waiting(k, |s| s.throughput)
     }),
-    form("depth", LOSING, "mean queue depth", |k| losing(k, |s| s.queued)),
-    form("depth", OPEN, "mean queue depth", |k| open(k, |s| s.queued)),
-    form("depth", WAITING, "mean queue depth", |k| waiting(k, |s| s.queued)),
-    form("present", LOSING, "mean number of items in the system", |k| losing(k, |s| s.present)),
-    form("present", OPEN, "mean number of items in the system", |k| open(k, |s| s.present)),
-    form("present", WAITING, "mean number of items in the system", |k| waiting(k, |s| s.present)),
-    form("waiting", LOSING, "mean queueing delay, the time in the buffer", |k| {
-        losing(k, |s| s.wait)
+    formula("depth", LOSS_SYSTEM, "mean queue depth", |k| loss_system(k, |s| s.queued)),
+    formula("depth", UNBOUNDED, "mean queue depth", |k| unbounded(k, |s| s.queued)),
+    formula("depth", BLOCKING, "mean queue depth", |k| waiting(k, |s| s.queued)),
+    formula("present", LOSS_SYSTEM, "mean number of items in the system", |k| {
+        loss_system(k, |s| s.present)
     }),
-    form("waiting", OPEN, "mean queueing delay, the time in the buffer", |k| open(k, |s| s.wait)),
-    form("waiting", WAITING, "mean queueing delay, the time in the buffer", |k| {
+    formula("present", UNBOUNDED, "mean number of items in the system", |k| {
+        unbounded(k, |s| s.present)
+    }),
+    formula("present", BLOCKING, "mean number of items in the system", |k| {
+        waiting(k, |s| s.present)
+    }),
+    formula("waiting", LOSS_SYSTEM, "mean queueing delay, the time in the buffer", |k| {
+        loss_system(k, |s| s.wait)
+    }),
+    formula("waiting", UNBOUNDED, "mean queueing delay, the time in the buffer", |k| {
+        unbounded(k, |s| s.wait)
+    }),
+    formula("waiting", BLOCKING, "mean queueing delay, the time in the buffer", |k| {
         waiting(k, |s| s.wait)
     }),
-    form("sojourn", LOSING, "mean latency, the time in the system", |k| losing(k, |s| s.stay)),
-    form("sojourn", OPEN, "mean latency, the time in the system", |k| open(k, |s| s.stay)),
-    form("sojourn", WAITING, "mean latency, the time in the system", |k| waiting(k, |s| s.stay)),
-    form("busy", LOSING, "mean number of consumers at work", |k| losing(k, |s| s.busy)),
-    form("busy", OPEN, "mean number of consumers at work", |k| open(k, |s| s.busy)),
-    form("busy", WAITING, "mean number of consumers at work", |k| waiting(k, |s| s.busy)),
-    form("blocked", WAITING, "mean number of blocked producers", |k| waiting(k, |s| s.blocked)),
+    formula("sojourn", LOSS_SYSTEM, "mean latency, the time in the system", |k| {
+        loss_system(k, |s| s.stay)
+    }),
+    formula("sojourn", UNBOUNDED, "mean latency, the time in the system", |k| {
+        unbounded(k, |s| s.stay)
+    }),
+    formula("sojourn", BLOCKING, "mean latency, the time in the system", |k| {
+        waiting(k, |s| s.stay)
+    }),
+    formula("busy", LOSS_SYSTEM, "mean number of consumers at work", |k| {
+        loss_system(k, |s| s.busy)
+    }),
+    formula("busy", UNBOUNDED, "mean number of consumers at work", |k| unbounded(k, |s| s.busy)),
+    formula("busy", BLOCKING, "mean number of consumers at work", |k| waiting(k, |s| s.busy)),
+    formula("blocked", BLOCKING, "mean number of blocked producers", |k| waiting(k, |s| s.blocked)),
 ];
 
-const fn form(
+const fn formula(
     metric: &'static str,
     name: &'static str,
     gives: &'static str,
@@ -68,20 +86,20 @@ const fn form(
     Formula { metric, name, gives, assumptions: ASSUMPTIONS, source: GROSS, value }
 }
 
-/// What a queue of the textbooks needs.
-struct Textbook {
+/// The inputs of the queueing formulas.
+struct QueueParameters {
     /// λ, in 1/s.
     arrivals: f64,
     /// μ of one consumer, in 1/s.
     services: f64,
     servers: u32,
-    /// K: places in all, those of the consumers among them.
-    places: u32,
+    /// K: the capacity of the system, including one item per consumer.
+    system_capacity: u32,
     model: BlockingQueue,
 }
 
-impl Textbook {
-    fn of(knobs: &[i64]) -> Result<Textbook, Cow<'static, str>> {
+impl QueueParameters {
+    fn of(knobs: &[i64]) -> Result<QueueParameters, Cow<'static, str>> {
         let model = BlockingQueue::build(knobs, None)?;
         let (Pace::Exponential(arrival), Pace::Exponential(service)) =
             (model.arrivals, model.service)
@@ -107,24 +125,25 @@ impl Textbook {
         if model.put_patience.as_micros() + model.get_patience.as_micros() > 0 {
             return Err("In the formula no thread gives up: set both timeouts to 0.".into());
         }
-        Ok(Textbook {
+        Ok(QueueParameters {
             arrivals: 1e6 / arrival.as_micros() as f64,
             services: 1e6 / service.as_micros() as f64,
             servers: u32::from(model.consumers),
-            places: u32::from(model.capacity) + u32::from(model.consumers),
+            system_capacity: u32::from(model.capacity) + u32::from(model.consumers),
             model,
         })
     }
 }
 
-fn losing(knobs: &[i64], of: fn(&Steady) -> f64) -> Result<f64, Cow<'static, str>> {
-    let Textbook { arrivals, services, servers, places, model } = Textbook::of(knobs)?;
+fn loss_system(knobs: &[i64], of: fn(&Steady) -> f64) -> Result<f64, Cow<'static, str>> {
+    let QueueParameters { arrivals, services, servers, system_capacity, model } =
+        QueueParameters::of(knobs)?;
     match model.when_full {
         WhenFull::Reject | WhenFull::DropNewest if servers == 1 => {
-            Ok(of(&mm1k(arrivals, services, places)))
+            Ok(of(&mm1k(arrivals, services, system_capacity)))
         }
         WhenFull::Reject | WhenFull::DropNewest => {
-            Ok(of(&mmck(arrivals, services, servers, places)))
+            Ok(of(&mmck(arrivals, services, servers, system_capacity)))
         }
         _ => Err("In the formula a full queue loses new items: set “when the queue is full” to “reject” or \
                   “drop the newest”."
@@ -133,17 +152,18 @@ fn losing(knobs: &[i64], of: fn(&Steady) -> f64) -> Result<f64, Cow<'static, str
 }
 
 fn waiting(knobs: &[i64], of: fn(&Steady) -> f64) -> Result<f64, Cow<'static, str>> {
-    let Textbook { arrivals, services, servers, places, model } = Textbook::of(knobs)?;
+    let QueueParameters { arrivals, services, servers, system_capacity, model } =
+        QueueParameters::of(knobs)?;
     if model.when_full != WhenFull::Block {
         return Err(
             "In the formula producers wait for room: set “when the queue is full” to block.".into(),
         );
     }
-    Ok(of(&blocking(arrivals, services, servers, places, u32::from(model.producers))))
+    Ok(of(&blocking(arrivals, services, servers, system_capacity, u32::from(model.producers))))
 }
 
-fn open(knobs: &[i64], of: fn(&Steady) -> f64) -> Result<f64, Cow<'static, str>> {
-    let Textbook { arrivals, services, servers, model, .. } = Textbook::of(knobs)?;
+fn unbounded(knobs: &[i64], of: fn(&Steady) -> f64) -> Result<f64, Cow<'static, str>> {
+    let QueueParameters { arrivals, services, servers, model, .. } = QueueParameters::of(knobs)?;
     if model.when_full != WhenFull::Unbounded {
         return Err("In the formula the queue is never full: set “when the queue is full” to “grow without a bound”."
             .into());
@@ -156,7 +176,8 @@ fn open(knobs: &[i64], of: fn(&Steady) -> f64) -> Result<f64, Cow<'static, str>>
             "The queue never settles: items arrive at least as fast as consumers can work.".into(),
         );
     };
-    // Beyond the memory the number in the system would go on falling by the load at each place.
+    // The probability of n items falls by the factor `load` with each item, so this estimates how likely memory is to
+    // run out.
     if load.powi(i32::from(model.memory)) > 1e-6 {
         return Err(
             "The formula has unlimited capacity, and here memory runs out too soon: raise \

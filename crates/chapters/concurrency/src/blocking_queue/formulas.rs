@@ -1,32 +1,31 @@
-//! Queues in closed form: arrivals without memory (a Poisson process), services without memory,
-//! `c` servers, first come, first served.
+//! Queueing formulas: Poisson arrivals, exponential service times, `c` servers, first come, first served.
 //!
 //! Source: D. Gross, J. F. Shortle, J. M. Thompson, C. M. Harris, “Fundamentals of Queueing
 //! Theory”, 4th edition, Wiley 2008, chapter 2; L. Kleinrock, “Queueing Systems”, volume 1, 1975,
 //! chapter 3.
 
-/// Means of a queue that has settled. Times are in seconds, rates in 1/s.
+/// Means of a queue in the steady state. Times are in seconds, rates in 1/s.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Steady {
-    /// The share of arrivals that find no place and are lost.
+    /// The share of arrivals that find the system full and are lost.
     pub loss: f64,
-    /// Arrivals that come in.
+    /// The rate of accepted arrivals.
     pub throughput: f64,
     /// L, the number in the system.
     pub present: f64,
     /// Lq, the number that wait for a server.
     pub queued: f64,
-    /// W, the time in the system, of those that came in.
+    /// W, the time in the system of accepted arrivals.
     pub stay: f64,
-    /// Wq, the time until a server is free, of those that came in.
+    /// Wq, the time that accepted arrivals wait for a server.
     pub wait: f64,
     /// Servers at work.
     pub busy: f64,
-    /// Sources that are kept from sending.
+    /// The number of blocked sources.
     pub blocked: f64,
 }
 
-/// M/M/1: one server and room for all.
+/// M/M/1: one server and an unbounded queue.
 ///
 /// `arrivals` (λ) and `services` (μ) are rates. `None` unless λ < μ: else it never settles.
 #[must_use]
@@ -47,7 +46,7 @@ pub fn mm1(arrivals: f64, services: f64) -> Option<Steady> {
     })
 }
 
-/// M/M/c: `servers` servers and room for all, by Erlang's C formula.
+/// M/M/c: `servers` servers and an unbounded queue, by Erlang's C formula.
 ///
 /// `None` unless λ < cμ: else it never settles.
 #[must_use]
@@ -71,7 +70,7 @@ pub fn mmc(arrivals: f64, services: f64, servers: u32) -> Option<Steady> {
     })
 }
 
-/// M/M/1/K: one server and `places` in all; an arrival that finds none is lost.
+/// M/M/1/K: one server, and at most `places` customers in the system. Further arrivals are lost.
 #[must_use]
 pub fn mm1k(arrivals: f64, services: f64, places: u32) -> Steady {
     let load = arrivals / services;
@@ -99,19 +98,18 @@ pub fn mm1k(arrivals: f64, services: f64, places: u32) -> Steady {
     }
 }
 
-/// M/M/c/K: `servers` servers and `places` in all, servers among them; an arrival that finds none
-/// is lost.
+/// M/M/c/K: `servers` servers, and at most `places` customers in the system, including those in service. Further
+/// arrivals are lost.
 #[must_use]
 pub fn mmck(arrivals: f64, services: f64, servers: u32, places: u32) -> Steady {
     blocking(arrivals, services, servers, places, 0)
 }
 
-/// M/M/c/K with `sources` sources that share the arrivals: a source that finds no place waits for
-/// one and sends nothing meanwhile. With no sources named, arrivals never pause, and an arrival
-/// that finds no place is lost.
+/// M/M/c/K with `sources` sources that share the arrivals. A source that finds the system full blocks, and sends
+/// nothing meanwhile. With zero sources, arrivals never pause, and those that find the system full are lost.
 ///
-/// The number in the system, with those that wait outside, goes up by one and down by one: its
-/// distribution is a product of rates.
+/// The number of customers, including blocked ones, is a birth-death process, so its distribution is a product of
+/// ratios of rates.
 #[must_use]
 pub fn blocking(arrivals: f64, services: f64, servers: u32, places: u32, sources: u32) -> Steady {
     let share = |blocked: u32| match sources {

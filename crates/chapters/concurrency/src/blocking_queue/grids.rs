@@ -1,4 +1,4 @@
-//! The published law, cell by cell.
+//! The published condition for deadlock, checked for each setting.
 
 use kernel::Budget;
 

@@ -1,4 +1,4 @@
-//! Numbers: folded over facts, and read off a state.
+//! Metrics over the facts of a run, and figures of a state.
 
 use kernel::{Figure, Fold, Metric};
 
@@ -79,7 +79,7 @@ const fn level(
     Metric { key, label, unit: "", fold: Fold::Level(of) }
 }
 
-/// What a run has come to so far, with both sides of Little's law.
+/// The totals of a run so far, with both sides of Little's law.
 pub(super) fn figures(state: &State) -> Vec<Figure> {
     let record = &state.record.0;
     let number = |key, label, value: Option<f64>, unit| Figure { key, label, value, unit };

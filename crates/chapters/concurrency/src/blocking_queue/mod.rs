@@ -7,21 +7,19 @@
 //! form that every system has today: a thread that gets a signal must take the lock again and test
 //! again, because another thread may have come first (Lampson and Redell 1980).
 //!
-//! **Who plays**: producers that make items and put them; consumers that get items and work on
-//! them, in a row of stages if you like; a buffer for each stage, with one lock and one or two
-//! conditions; and the user, who chooses which thread takes the next step, puts and gets items,
-//! closes the queue, interrupts threads and kills them.
+//! **Actors**: producers that make items and put them; consumers that get items and work on them, optionally in a
+//! pipeline of stages; a buffer for each stage, with one lock and one or two condition variables; and the user, who
+//! chooses which thread takes the next step, puts and gets items, closes the queue, interrupts threads and kills them.
 //!
 //! **What can go wrong**: with one condition for both sides a signal may wake the wrong kind of
 //! thread, and then all threads sleep (`2 × capacity < producers + consumers`, as TLC found). With
 //! `if` instead of `while` a thread continues though there is nothing for it. A thread that dies
 //! with the lock leaves it locked. A queue without a bound uses up the memory.
 //!
-//! **What is folded**: no other thread sees what a thread does under the lock. Each line of its
-//! code is a step where the user wants to watch it. With the knob `grain` at `sections` there are
-//! two steps: taking the lock and testing, and all that follows until the lock is released. The
-//! verdicts are the same. While a barging lock is held, a thread that wants it has no step:
-//! whatever it tried, it would end up where it is.
+//! **Atomic steps**: no other thread sees what a thread does under the lock. By default each line of its code is a
+//! step, so that the user can watch it. With the knob `grain` at `sections` there are two steps: taking the lock and
+//! testing, and all that follows until the lock is released. The verdicts are the same. While a barging lock is held, a
+//! thread that wants it has no step, because an attempt would change nothing.
 
 pub mod action;
 mod card;
@@ -34,7 +32,7 @@ mod knobs;
 pub mod laws;
 #[cfg(test)]
 mod lesson_tests;
-mod life;
+mod lifecycle;
 mod locks;
 mod metrics;
 pub mod model;

@@ -27,7 +27,7 @@ pub const PILLS: Budget = Budget(Budget::FIRST + 4);
 /// How long a line of code takes.
 pub(super) const STEP: u8 = 0;
 /// Which thread of a queue is next.
-pub(super) const WHO: u8 = 1;
+pub(super) const WHICH_THREAD: u8 = 1;
 /// When a producer's next item comes: by producer and item, so that queues of other sizes see the
 /// same workload.
 pub(super) const ARRIVAL: u8 = 2;
@@ -36,14 +36,14 @@ pub(super) const BURST_OVER: u8 = 3;
 /// How long a consumer works: by item and stage, for the same reason.
 pub(super) const SERVICE: u8 = 4;
 
-/// What happens by itself.
+/// A scheduled event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Event {
     /// A thread takes its next step.
     Step(Thread),
     /// A producer has made an item, or a consumer has finished its item.
     Ready(Thread),
-    /// A thread has waited as long as it would.
+    /// The timeout of a thread's wait fires.
     TimeOut(Thread),
 }
 
@@ -59,7 +59,7 @@ pub struct Fact {
 /// What a step did.
 #[derive(Clone, Debug)]
 pub enum What {
-    /// A producer has an item and comes to the queue.
+    /// A producer has an item and begins to put it.
     Offered(Thread, Item),
     /// A thread has the lock.
     Locked(Thread),
@@ -69,7 +69,7 @@ pub enum What {
     Cleared(Thread),
     /// A thread tested the queue, and found none.
     Blocked(Thread),
-    /// A thread went to sleep, and gave the lock up.
+    /// A thread released the lock and went to sleep.
     Slept(Thread),
     /// A thread woke.
     Woke(Thread, WakeReason),
@@ -87,13 +87,13 @@ pub enum What {
     Begun(Thread, Item),
     /// A consumer of the last stage is done with an item, so long after it was accepted.
     Finished(Thread, Item, Span),
-    /// A thread gave the lock back.
+    /// A thread released the lock.
     Unlocked(Thread),
     /// The queue of this stage is closed.
     Closed(Thread, u8),
     /// A poison pill was put.
     Poisoned(Thread, u8),
-    /// A consumer met the pill and leaves it for the next.
+    /// A consumer found the poison pill, and leaves it for the next consumer.
     MetPill(Thread),
     /// A thread returned.
     Left(Thread),
@@ -108,7 +108,7 @@ pub enum What {
 pub enum WakeReason {
     /// Another thread sent a signal.
     Notified,
-    /// Its patience was over.
+    /// Its timeout fired.
     TimedOut,
     /// The user interrupted it.
     Interrupted,
@@ -132,7 +132,7 @@ pub enum Loss {
 }
 
 impl BlockingQueue {
-    /// Tells what happened, and enters it in the record.
+    /// Emits a fact, and adds it to the record.
     pub(super) fn tell(&self, state: &mut State, mut what: What, cx: &mut Cx<'_, Self>) {
         let levels = self.levels(state);
         let record = &mut state.record.0;
@@ -159,7 +159,7 @@ impl BlockingQueue {
         cx.tell(Fact { what, levels });
     }
 
-    /// How many of what there are.
+    /// Counts the items in the system, and the blocked and busy threads.
     #[must_use]
     pub fn levels(&self, state: &State) -> Levels {
         let mut levels = Levels::default();
@@ -204,7 +204,6 @@ impl Model for BlockingQueue {
         Search::Untimed
     }
 
-    /// Producers that take time to make their items begin one after the other.
     /// Only a thread that skips its test can make a ring differ from its ledger.
     fn history_fingerprint(&self, state: &State) -> u64 {
         if self.guard == Guard::While {
@@ -219,6 +218,7 @@ impl Model for BlockingQueue {
         hasher.finish()
     }
 
+    /// Producers that take time to make their items begin one after the other.
     fn start(&self) -> (State, Vec<(Span, Event)>) {
         let state = State::new(self);
         let first = |(thread, doing): (Thread, Activity)| match doing {
@@ -229,8 +229,8 @@ impl Model for BlockingQueue {
             _ => None,
         };
         let threads = (0..).zip(state.threads.iter().map(|worker| worker.doing));
-        let booked = threads.filter_map(first).collect();
-        (state, booked)
+        let scheduled = threads.filter_map(first).collect();
+        (state, scheduled)
     }
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Self>) {

@@ -9,8 +9,8 @@ pub struct BlockingQueue {
     pub capacity: u16,
     /// Threads that put into the first buffer.
     pub producers: u8,
-    /// Threads that get from each buffer; but for the last one, they put what they have worked on
-    /// into the next.
+    /// Threads that get from each buffer. Except in the last stage, they put the items that they have finished into the
+    /// next buffer.
     pub consumers: u8,
     /// Buffers, one behind the other: 1 for a single queue.
     pub stages: u8,
@@ -114,14 +114,14 @@ kernel::choices! {
     }
 }
 
-/// How long it is from one to the next.
+/// The distribution of the time between arrivals, or of the service time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pace {
     /// No time at all: as fast as the threads can.
     AtOnce,
     /// Always so long.
     Constant(Span),
-    /// So long on average, without memory: a Poisson process.
+    /// Exponentially distributed with this mean, as in a Poisson process.
     Exponential(Span),
     /// Bursts of [`BURST`] on average at once, and pauses so that the mean is this.
     Bursts(Span),
@@ -130,16 +130,16 @@ pub enum Pace {
 /// How many come in a burst, on average.
 pub const BURST: u32 = 8;
 
-/// An exponential length is cut at so many times its mean: one draw in e^64.
-const CUT: u64 = 64;
+/// An exponential delay is truncated at this multiple of its mean, which affects one draw in e^64.
+const TRUNCATION: u64 = 64;
 
 impl Pace {
     /// No item comes by itself. This is no variant, because released programs match on all of them.
     pub(super) const BY_HAND: Pace = Pace::Constant(Span::micros(u64::MAX));
 
-    /// The law of one pause, of `share` threads that keep the pace together; `None` for none.
+    /// The distribution of one delay, with its mean multiplied by `share`. `None` if there is no delay.
     pub(super) fn delay(self, share: u64) -> Option<Delay> {
-        let exponential = |mean: Span| Delay::Exponential { mean, most: mean * CUT };
+        let exponential = |mean: Span| Delay::Exponential { mean, most: mean * TRUNCATION };
         match self {
             Pace::AtOnce => None,
             Pace::Constant(mean) => Some(Delay::Exactly(mean * share)),
@@ -172,7 +172,7 @@ kernel::choices! {
 kernel::choices! {
     /// What the last producer does once all items are put.
     pub enum Ending {
-        /// Nothing: consumers wait on.
+        /// Nothing: the consumers keep waiting.
         None = "leaves",
         /// It closes the queue.
         Close = "closes",
@@ -215,7 +215,7 @@ impl BlockingQueue {
     }
 
     /// Whether a thread does nothing until the user tells it to.
-    pub(super) fn is_told(&self, thread: Thread) -> bool {
+    pub(super) fn is_user_driven(&self, thread: Thread) -> bool {
         match self.role(thread) {
             Role::Producer => self.is_by_hand(),
             Role::Consumer(stage) => self.is_by_hand() && stage == self.last_stage(),

@@ -1,4 +1,4 @@
-//! Named recipes, the opening one first.
+//! The presets.
 
 lab_kit::presets! { super::knobs::KNOBS;
     "full-queue", "A full queue", "arrival=300&services=constant&service=5000&seed=7",

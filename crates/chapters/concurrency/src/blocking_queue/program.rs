@@ -16,7 +16,7 @@ impl BlockingQueue {
             | Activity::Move
             | Activity::Notify
             | Activity::Unlock => {
-                self.go_on(state, thread, cx);
+                self.run_locked(state, thread, cx);
             }
             Activity::Away
             | Activity::Queue
@@ -29,7 +29,7 @@ impl BlockingQueue {
     }
 
     /// A thread that has the lock continues: by one line, or until it has released the lock.
-    fn go_on(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
+    fn run_locked(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
         loop {
             match state.thread(thread).doing {
                 Activity::Test => self.test(state, thread, cx),
@@ -45,7 +45,7 @@ impl BlockingQueue {
                 return;
             }
             if self.grain == Grain::Lines {
-                return self.book_step(thread, cx);
+                return self.schedule_step(thread, cx);
             }
         }
     }
@@ -78,22 +78,22 @@ impl BlockingQueue {
         let buffer = state.buffer_of(thread);
         if buffer.is_closed {
             state.thread_mut(thread).is_leaving = true;
-            return self.lose(state, thread, Loss::Closed, cx);
+            return self.fail_put(state, thread, Loss::Closed, cx);
         }
         if self.has_room(buffer.ring.count) {
             return Activity::Move;
         }
         match self.when_full {
-            WhenFull::Reject => self.lose(state, thread, Loss::Rejected, cx),
-            WhenFull::DropNewest => self.lose(state, thread, Loss::Newest, cx),
+            WhenFull::Reject => self.fail_put(state, thread, Loss::Rejected, cx),
+            WhenFull::DropNewest => self.fail_put(state, thread, Loss::Newest, cx),
             WhenFull::DropOldest if !buffer.ring.is_pill_next() => Activity::Move,
-            _ if gave_up => self.lose(state, thread, Loss::GaveUp, cx),
+            _ if gave_up => self.fail_put(state, thread, Loss::GaveUp, cx),
             _ => Activity::Wait,
         }
     }
 
-    /// A put ends without having put.
-    fn lose(
+    /// A put fails, and its item is lost.
+    fn fail_put(
         &self,
         state: &mut State,
         thread: Thread,
@@ -181,7 +181,7 @@ impl BlockingQueue {
     fn unlock(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
         let at = state.thread(thread).at;
         self.tell(state, What::Unlocked(thread), cx);
-        self.go_its_way(state, thread, cx);
+        self.after_unlock(state, thread, cx);
         self.release(state, at, cx);
     }
 }

@@ -8,7 +8,7 @@ use kernel::{Span, Time};
 /// So many samples are kept; each is where a level changed.
 const SAMPLES: usize = 400;
 
-/// How many of what there are at one instant.
+/// The numbers of items, and of blocked and busy threads, at one instant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Levels {
     /// Items in the buffers.
@@ -59,26 +59,26 @@ pub struct Record {
     pub levels: Levels,
     /// The latest levels, the oldest first.
     pub samples: VecDeque<Sample>,
-    /// Items present times microseconds.
+    /// The integral of the items in the system over time, in items × microseconds.
     present_area: u128,
-    /// Until when the areas are summed.
+    /// The end of that integral.
     until: Time,
 }
 
 impl Record {
-    /// Nothing happened yet, but for puts with which producers begin.
+    /// A new record. `offered` counts the puts that producers have begun at the start.
     pub(super) fn new(offered: u64) -> Record {
         Record { offered, ..Record::default() }
     }
 
-    /// From this instant on the levels are these.
+    /// Records the levels from this instant on.
     pub(super) fn note(&mut self, at: Time, levels: Levels) {
         let lasted = at.since(self.until).as_micros();
         self.present_area += u128::from(self.levels.present) * u128::from(lasted);
         self.until = at;
         if self.levels != levels || self.samples.is_empty() {
             self.levels = levels;
-            // At one instant the last levels count.
+            // Only the last sample of an instant is kept.
             self.samples.pop_back_if(|last| last.at == at);
             if self.samples.len() >= SAMPLES {
                 self.samples.pop_front();
@@ -88,7 +88,7 @@ impl Record {
         }
     }
 
-    /// Little's law as it stands.
+    /// Both sides of Little's law, as measured so far.
     #[must_use]
     pub fn little(&self) -> Option<Little> {
         let elapsed = self.until.since(Time::ZERO).as_micros() as f64;

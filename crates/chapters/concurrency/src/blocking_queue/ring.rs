@@ -5,10 +5,10 @@
 //! empty ring reads a cell again. The threads' code has to prevent that, and the ledger shows when
 //! it failed.
 //!
-//! Cells and ledger name each item, but states do not differ by the items in them. No thread's next
-//! step depends on which item it moves, so what can happen to one can happen to all (data
-//! independence: Wolper, POPL 1986). While no law is broken, ring and ledger hold the same items.
-//! Where a mistake can part them, a search also keeps states apart by the ledger.
+//! Cells and ledger identify each item, but equality of states ignores which items they hold. No thread's next step
+//! depends on which item it moves, so what can happen to one item can happen to all (data independence: Wolper, POPL
+//! 1986). While no law is violated, ring and ledger hold the same items. If a mistake can make them differ, a search
+//! also distinguishes states by the ledger.
 
 use std::collections::VecDeque;
 use std::hash::Hash;
@@ -35,7 +35,7 @@ impl Item {
         Item { maker, number, entered: Time::ZERO, put: Time::ZERO }
     }
 
-    /// What tells it apart.
+    /// Its identity: producer and number.
     #[must_use]
     pub fn id(&self) -> (u8, u32) {
         (self.maker, self.number)
@@ -45,7 +45,7 @@ impl Item {
 /// What a get took from the ring, compared with the ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Taken {
-    /// The item whose turn it was.
+    /// The oldest item, as FIFO order demands.
     InTurn,
     /// An item that overtook this one: its maker and number.
     Overtaking(u8, u32),
@@ -67,29 +67,29 @@ pub struct Ring {
 /// What is in memory.
 #[derive(Clone, Debug)]
 struct Cells {
-    /// By place; what was taken stays until it is overwritten.
-    places: Vec<Option<Item>>,
+    /// The cells by index. A taken item stays until it is overwritten.
+    slots: Vec<Option<Item>>,
     head: u32,
-    /// Put and not yet taken or dropped, in the order of the puts.
-    owed: VecDeque<Item>,
+    /// The ledger: the items that were put and not yet taken or dropped, oldest first.
+    expected: VecDeque<Item>,
 }
 
 impl Ring {
     /// An empty ring of so many cells.
     #[must_use]
     pub fn new(capacity: u16) -> Ring {
-        let places = vec![None; usize::from(capacity)];
+        let slots = vec![None; usize::from(capacity)];
         Ring {
             count: 0,
             pill: None,
-            cells: Aside(Cells { places, head: 0, owed: VecDeque::new() }),
+            cells: Aside(Cells { slots, head: 0, expected: VecDeque::new() }),
         }
     }
 
     /// How many cells there are.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.cells.0.places.len()
+        self.cells.0.slots.len()
     }
 
     /// Whether it counts no items.
@@ -98,17 +98,17 @@ impl Ring {
         self.count <= 0
     }
 
-    /// The cell that is so many behind the head.
-    fn place(&self, behind: i32) -> usize {
+    /// The index of the cell at this offset from the head.
+    fn index(&self, offset: i32) -> usize {
         let cells = &self.cells.0;
-        (i64::from(cells.head) + i64::from(behind)).rem_euclid(cells.places.len() as i64) as usize
+        (i64::from(cells.head) + i64::from(offset)).rem_euclid(cells.slots.len() as i64) as usize
     }
 
     /// Writes an item behind the last.
     pub fn put(&mut self, item: Item) {
-        let place = self.place(self.count);
-        self.cells.0.places[place] = Some(item);
-        self.cells.0.owed.push_back(item);
+        let index = self.index(self.count);
+        self.cells.0.slots[index] = Some(item);
+        self.cells.0.expected.push_back(item);
         self.count += 1;
     }
 
@@ -116,16 +116,16 @@ impl Ring {
     pub fn grow(&mut self) {
         if self.count as usize >= self.len() {
             let cells = &mut self.cells.0;
-            cells.places.rotate_left(cells.head as usize);
+            cells.slots.rotate_left(cells.head as usize);
             cells.head = 0;
-            cells.places.push(None);
+            cells.slots.push(None);
         }
     }
 
     /// Puts the pill behind the last item; it takes a cell.
     pub fn put_pill(&mut self) {
-        let place = self.place(self.count);
-        self.cells.0.places[place] = None;
+        let index = self.index(self.count);
+        self.cells.0.slots[index] = None;
         self.pill = Some(self.count.max(0) as u32);
         self.count += 1;
     }
@@ -139,20 +139,20 @@ impl Ring {
     /// Reads the item at the head and moves the head on.
     pub fn take(&mut self) -> (Option<Item>, Taken) {
         let item = self.advance();
-        let owed = &mut self.cells.0.owed;
-        let found = item.and_then(|item| owed.iter().position(|owed| owed.id() == item.id()));
+        let expected = &mut self.cells.0.expected;
+        let found = item.and_then(|item| expected.iter().position(|other| other.id() == item.id()));
         let taken = match found {
             None => Taken::Again,
             Some(0) => Taken::InTurn,
             Some(at) => {
                 // An item of the same producer is named first, because overtaking it breaks both laws of order.
-                let own = owed.range(..at).find(|other| other.maker == owed[at].maker);
-                let overtaken = own.unwrap_or(&owed[0]);
+                let own = expected.range(..at).find(|other| other.maker == expected[at].maker);
+                let overtaken = own.unwrap_or(&expected[0]);
                 Taken::Overtaking(overtaken.maker, overtaken.number)
             }
         };
         if let Some(at) = found {
-            owed.remove(at);
+            expected.remove(at);
         }
         (item, taken)
     }
@@ -163,8 +163,8 @@ impl Ring {
     }
 
     fn advance(&mut self) -> Option<Item> {
-        let item = self.cells.0.places[self.place(0)];
-        self.cells.0.head = self.place(1) as u32;
+        let item = self.cells.0.slots[self.index(0)];
+        self.cells.0.head = self.index(1) as u32;
         self.count -= 1;
         self.pill = self.pill.map(|before| before.saturating_sub(1));
         item
@@ -173,42 +173,43 @@ impl Ring {
     /// The items that are waiting, the oldest first; `None` for the pill.
     pub fn items(&self) -> impl Iterator<Item = Option<Item>> + '_ {
         let live = self.count.clamp(0, self.len() as i32);
-        (0..live).map(|behind| {
-            let is_pill = self.pill == Some(behind as u32);
-            self.cells.0.places[self.place(behind)].filter(|_| !is_pill)
+        (0..live).map(|offset| {
+            let is_pill = self.pill == Some(offset as u32);
+            self.cells.0.slots[self.index(offset)].filter(|_| !is_pill)
         })
     }
 
-    /// Hashes what the laws can tell apart: who made the owed items, and whom each cell's item would overtake.
-    /// Item numbers are left out, because they grow without end.
+    /// Hashes what the laws can distinguish: the producers of the items in the ledger, and the producers whose items
+    /// each cell's item would overtake. Item numbers are left out, because they grow without bound.
     pub(super) fn hash_ledger(&self, hasher: &mut Fingerprint) {
-        let Cells { places, owed, .. } = &self.cells.0;
-        let makers = |end| owed.range(..end).fold(0_u64, |set, item| set | 1 << item.maker);
-        makers(owed.len()).hash(hasher);
-        for behind in 0..places.len() as i32 {
-            let id = places[self.place(behind)].map(|item| item.id());
-            let at = owed.iter().position(|item| Some(item.id()) == id);
-            at.map(|at| (owed[at].maker, makers(at))).hash(hasher);
+        let Cells { slots, expected, .. } = &self.cells.0;
+        let makers = |end| expected.range(..end).fold(0_u64, |set, item| set | 1 << item.maker);
+        makers(expected.len()).hash(hasher);
+        for offset in 0..slots.len() as i32 {
+            let id = slots[self.index(offset)].map(|item| item.id());
+            let at = expected.iter().position(|item| Some(item.id()) == id);
+            at.map(|at| (expected[at].maker, makers(at))).hash(hasher);
         }
     }
 
-    /// The cells in their places, and which of them is the head.
+    /// The cells, and the index of the head.
     #[must_use]
     pub fn cells(&self) -> (&[Option<Item>], usize) {
-        (&self.cells.0.places, self.cells.0.head as usize)
+        (&self.cells.0.slots, self.cells.0.head as usize)
     }
 
-    /// An item that was put, was neither taken nor dropped, and is in no cell that counts.
+    /// An item that was put and neither taken nor dropped, but is no longer among the waiting items.
     #[must_use]
     pub fn lost(&self) -> Option<Item> {
-        let owed = self.cells.0.owed.iter();
+        let expected = self.cells.0.expected.iter();
         let is_there = |item: &Item| self.items().flatten().any(|other| other.id() == item.id());
         // The usual case costs one pass: the same items in the same order.
         let mut waiting = self.items().flatten();
-        if owed.clone().all(|item| waiting.next().is_some_and(|other| other.id() == item.id())) {
+        if expected.clone().all(|item| waiting.next().is_some_and(|other| other.id() == item.id()))
+        {
             return None;
         }
-        owed.copied().find(|item| !is_there(item))
+        expected.copied().find(|item| !is_there(item))
     }
 }
 

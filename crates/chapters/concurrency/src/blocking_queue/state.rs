@@ -1,4 +1,4 @@
-//! Everything at one step, but for what is booked.
+//! The state at one step, without the scheduled events.
 
 use std::rc::Rc;
 
@@ -19,7 +19,7 @@ pub struct State {
     pub is_dead: bool,
     /// The next thread that takes a lock dies while it holds it.
     pub is_doomed: bool,
-    /// How the run came here, for figures and pictures.
+    /// The totals of the run, for figures and pictures.
     pub record: Aside<Rc<Record>>,
 }
 
@@ -34,9 +34,9 @@ pub struct Worker {
     pub at: u8,
     /// It has waited in this put or get behind an `if`, and does not test again.
     pub has_slept: bool,
-    /// Its patience is over, or it was interrupted: it does not wait again.
+    /// Its timeout has fired, or it was interrupted: it does not wait again.
     pub gave_up: bool,
-    /// It goes away once it has released the lock.
+    /// It ends once it has released the lock.
     pub is_leaving: bool,
     /// Items that it has still to make; zero also where they are endless.
     pub left: u16,
@@ -72,8 +72,7 @@ impl Task {
 pub enum Activity {
     /// Outside: a producer makes an item, a consumer works on one.
     Away,
-    /// Before the lock. With a barging lock, its step is booked while the lock is free, and not
-    /// while it is held: then there is nothing that it could do.
+    /// It wants the lock. With a barging lock, its step is scheduled only while the lock is free.
     Enter,
     /// In the queue of the lock, until it is handed over.
     Queue,
@@ -85,7 +84,7 @@ pub enum Activity {
     Sleep,
     /// It has the lock: move an item, or set the flag of the closed queue.
     Move,
-    /// It has the lock: send a signal to those that this concerns.
+    /// It has the lock: signal the waiting threads.
     Notify,
     /// It has the lock: release it.
     Unlock,
@@ -183,8 +182,8 @@ impl Worker {
             made: Aside(0),
         };
         match model.role(thread) {
-            Role::Producer if model.is_told(thread) => worker(Activity::Gone, Task::Put, 0),
-            Role::Consumer(stage) if model.is_told(thread) => {
+            Role::Producer if model.is_user_driven(thread) => worker(Activity::Gone, Task::Put, 0),
+            Role::Consumer(stage) if model.is_user_driven(thread) => {
                 worker(Activity::Gone, Task::Get, stage)
             }
             Role::Producer if model.arrivals == Pace::AtOnce => Worker {

@@ -10,7 +10,7 @@ use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
 
 pub(super) const STEPS: Steps = Steps::new(outcome, fault, "killed");
 
-/// One request takes the lock and dies with it. The next one meets that lock.
+/// One request takes the lock and dies while it holds it. The next request blocks on that lock.
 fn fault(script: &mut Script) -> Option<String> {
     script.settle()?;
     if dead_holder(script.frame::<BlockingQueue>()?.state).is_some() {
@@ -59,7 +59,7 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     None
 }
 
-/// The result that a fact is, given the facts before it.
+/// The outcome that a fact means, given the facts before it.
 fn result<'a>(
     frame: &Frame<'_, BlockingQueue>,
     what: &What,

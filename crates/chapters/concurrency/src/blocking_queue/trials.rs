@@ -8,16 +8,16 @@ pub(super) const TRIALS: &[Trial] = &[
     Proved("if-instead-of-while&consumers=1", "", 20),
     Broken("if-instead-of-while&consumers=1", "spurious wake-ups=1", NOTHING_TWICE, 5),
     Proved("if-instead-of-while&consumers=1&guard=while", "spurious wake-ups=2", 30),
-    // An overwritten item stays owed, and its producer's next item overtakes it.
+    // An overwritten item stays in the ledger, and its producer's next item overtakes it.
     Broken(
         "if-instead-of-while&producers=2&items=2",
         "",
         "Each producer’s items stay in order",
         14,
     ),
-    // A deadlock of lines is longer than one of sections.
+    // The counterexample is longer with one step per line than with one per critical section.
     Broken("one-condition&grain=lines", "", NO_DEADLOCK, 30),
-    // Policies lose what they say, and nothing else.
+    // No policy for a full queue loses an item without reporting it.
     Proved("one-condition&conditions=two&items=2&when-full=block", "", 160),
     Proved("one-condition&conditions=two&items=2&when-full=reject", "", 98),
     Proved("one-condition&conditions=two&items=2&when-full=drop-newest", "", 98),

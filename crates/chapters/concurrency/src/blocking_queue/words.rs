@@ -31,7 +31,7 @@ pub fn item_name(model: &BlockingQueue, item: &Item) -> String {
     format!("{maker}{}", item.number)
 }
 
-/// A buffer, where there are several.
+/// A suffix that names the stage, if there are several.
 fn of_stage(model: &BlockingQueue, stage: u8) -> String {
     if model.stages == 1 { String::new() } else { format!(" of stage {}", stage + 1) }
 }

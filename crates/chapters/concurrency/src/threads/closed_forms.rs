@@ -94,7 +94,7 @@ fn fixed(knobs: &[i64]) -> Result<(f64, f64, f64), Cow<'static, str>> {
     Ok((division.serial_share(), threads.min(cores).into(), seconds))
 }
 
-/// The setup, where its work computes in parallel at all.
+/// The setup, if its program computes in parallel.
 fn computing(knobs: &[i64]) -> Result<Setup, Cow<'static, str>> {
     let setup = Setup::of(knobs).map_err(|_| "These parameters do not make a valid program.")?;
     match (setup.program, setup.run_as) {

@@ -1,4 +1,4 @@
-//! How much sooner work is done when it is divided: what is known in closed form.
+//! Closed forms for the speed-up of parallel work.
 
 /// Amdahl's law: how many times as fast the same work is done by `processors` as by one, when the
 /// share `serial` of it, from 0 to 1, has to be done by one alone.
@@ -10,15 +10,14 @@ pub fn amdahl(serial: f64, processors: f64) -> f64 {
     1.0 / (serial + (1.0 - serial) / processors)
 }
 
-/// What Amdahl's law comes to with processors without number.
+/// The limit of Amdahl's law for infinitely many processors.
 #[must_use]
 pub fn amdahl_limit(serial: f64) -> f64 {
     1.0 / serial
 }
 
-/// Gustafson's law: how many times as much work `processors` do in the same time as one, when each
-/// brings parallel work of its own and the share `serial` of the *time*, from 0 to 1, is one's
-/// alone.
+/// Gustafson's law: how many times as much work `processors` do as one in the same time. Each brings its own parallel
+/// work, and the share `serial` of the *time*, from 0 to 1, is serial.
 ///
 /// Source: J. L. Gustafson, “Reevaluating Amdahl's law”, CACM 31(5), 1988.
 #[must_use]

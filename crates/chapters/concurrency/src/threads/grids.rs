@@ -1,4 +1,4 @@
-//! Published claims about threads, judged by search under every setting.
+//! Published claims about threads, checked by a search under every setting.
 
 use kernel::{Budget, Knob};
 

@@ -1,6 +1,6 @@
-//! The jobs that real threads share out: a picture that one can see, primes that one can count, and
-//! waits. The page, its workers and the command line all run this file. Its results are the same to
-//! the bit on all of them, so that no way of sharing out can cheat.
+//! The jobs that real threads share: drawing a picture, counting primes, and waiting. The page, its workers and the
+//! command line all run this file. The results are bit-identical on all of them, so they show whether each mode did the
+//! whole job.
 //!
 //! A job is cut into *parts* that need nothing from each other, so all of them could run at once.
 //! Parts of the picture take very different times. So they are handed out one by one: if they were
@@ -22,7 +22,7 @@ pub enum Kind {
     Picture,
     /// Counts primes by trial division, a hundredth of the numbers a part.
     Primes,
-    /// Waits, as for an answer from elsewhere: one wait a part.
+    /// Waits, as for I/O: one wait per part.
     Waits,
 }
 
@@ -37,7 +37,7 @@ pub enum Size {
     Large,
 }
 
-/// What comes of a part.
+/// The result of a part.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Part {
     /// The primes among its numbers; or a checksum of its pixels; or one, for a wait that is over.
@@ -51,10 +51,10 @@ pub struct Part {
 pub const SIDE: u32 = 32;
 
 /// Parts into which the numbers are cut.
-const HUNDRED: u32 = 100;
+const PRIME_PARTS: u32 = 100;
 
-/// Beyond so many rounds a point counts as one of the set.
-const ROUNDS: u32 = 1_500;
+/// A point that has not escaped after this many iterations counts as part of the set.
+const ITERATIONS_MAX: u32 = 1_500;
 
 /// Samples along each side of a pixel.
 const SAMPLES: u32 = 2;
@@ -101,7 +101,7 @@ impl Job {
                 let (columns, rows) = self.grid();
                 columns * rows
             }
-            Kind::Primes => HUNDRED,
+            Kind::Primes => PRIME_PARTS,
             Kind::Waits => match self.size {
                 Size::Small => 12,
                 Size::Medium => 24,
@@ -152,7 +152,7 @@ impl Job {
                 Part { result: checksum(pixels.iter().copied()), pixels }
             }
             Kind::Primes => {
-                let each = self.numbers() / HUNDRED;
+                let each = self.numbers() / PRIME_PARTS;
                 let numbers = part * each..(part + 1) * each;
                 let count = numbers.filter(|number| is_prime(*number)).count();
                 Part { result: u32::try_from(count).unwrap_or(u32::MAX), pixels: Vec::new() }
@@ -161,8 +161,8 @@ impl Job {
         }
     }
 
-    /// What the results of all parts, in their order, come to: the primes that were counted, the
-    /// waits that are over, or a checksum of the picture.
+    /// Combines the results of all parts, in their order: the number of primes, the number of finished waits, or a
+    /// checksum of the picture.
     pub fn total(self, results: &[u32]) -> u32 {
         match self.kind {
             Kind::Picture => checksum(results.iter().flat_map(|result| result.to_le_bytes())),
@@ -190,11 +190,11 @@ impl Job {
 /// How dark a point is: the later it escapes, the darker, and black within the set.
 fn darkness(re: f64, im: f64) -> u8 {
     let (mut x, mut y) = (0.0_f64, 0.0_f64);
-    for round in 0..ROUNDS {
+    for round in 0..ITERATIONS_MAX {
         let (xx, yy) = (x * x, y * y);
         if xx + yy > 4.0 {
             // A root is rounded in the same way everywhere, and a logarithm is not.
-            return ((f64::from(round) / f64::from(ROUNDS)).sqrt() * 255.0) as u8;
+            return ((f64::from(round) / f64::from(ITERATIONS_MAX)).sqrt() * 255.0) as u8;
         }
         (x, y) = (xx - yy + re, 2.0 * x * y + im);
     }
@@ -218,8 +218,7 @@ fn is_prime(number: u32) -> bool {
     true
 }
 
-/// The 32-bit FNV-1a hash (Fowler, Noll and Vo): it tells an altered or a misplaced byte,
-/// which is all that is asked of it here.
+/// The 32-bit FNV-1a hash (Fowler, Noll and Vo). It only has to detect an altered or misplaced byte.
 fn checksum(bytes: impl Iterator<Item = u8>) -> u32 {
     bytes.fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
 }

@@ -1,4 +1,4 @@
-//! What must hold, and for each law something that a run must show, so that no proof is empty.
+//! The invariants, each with a coverage property that a run must reach, so that no proof is vacuous.
 
 use std::borrow::Cow;
 
@@ -23,11 +23,11 @@ pub(super) const LAWS: &[Law<Threads>] = &[
     Law::sometimes("A thread waits for a lock that another holds", waits_for_a_lock),
     Law::always("No two threads hold the same lock at once", mutual_exclusion),
     Law::sometimes("A thread holds a lock", a_lock_is_held),
-    Law::always_step("A join waits until the thread has ended", who_is_joined_has_ended),
+    Law::always_step("A join waits until the thread has ended", joined_thread_has_ended),
     Law::sometimes_step("A thread is joined", |_, change| {
         sees(change, |what| matches!(what, What::Joined(..)))
     }),
-    Law::always_step(NONE_ABANDONED, nobody_is_abandoned),
+    Law::always_step(NONE_ABANDONED, no_thread_is_abandoned),
     Law::sometimes_step("The main thread ends", |model, change| {
         sees(change, |what| model.setup.program.has_main() && *what == What::Ended(0))
     }),
@@ -35,13 +35,13 @@ pub(super) const LAWS: &[Law<Threads>] = &[
     Law::sometimes_step("A thread agrees to stop", |_, change| {
         sees(change, |what| matches!(what, What::Acknowledged(_)))
     }),
-    Law::always_step("A crash ends no other process", a_crash_stays_inside),
+    Law::always_step("A crash ends no other process", crash_is_isolated),
     Law::sometimes_step("A process crashes", |_, change| {
         sees(change, |what| matches!(what, What::Crashed(_)))
     }),
 ];
 
-/// Whether the program has what a law is about. [`LAWS`] is in pairs: a law, then its situation.
+/// Whether a law applies to the program. [`LAWS`] is in pairs: an invariant, then its coverage property.
 pub(super) fn concerns(model: &Threads, law: &str) -> bool {
     let (program, locks) = (model.setup.program, model.has_locks());
     let pairs: [[bool; 2]; LAWS.len() / 2] = [
@@ -68,7 +68,7 @@ pub(super) fn starved(model: &Threads, state: &State) -> Option<String> {
 
 const NOT_YET: Holds = Err(Cow::Borrowed("not seen here"));
 
-/// Whether a step told something of this kind.
+/// Whether a step emitted a fact of this kind.
 fn sees(change: &Change<'_, Threads>, which: impl Fn(&What) -> bool) -> Holds {
     if change.facts.iter().any(|fact| which(&fact.what)) { Ok(()) } else { NOT_YET }
 }
@@ -87,8 +87,8 @@ fn every_addition_is_in(model: &Threads, state: &State, _: &Bag<'_, Event>) -> H
     if is_in && state.is_over() { Ok(()) } else { NOT_YET }
 }
 
-/// A round that is over has the next one booked. So where nothing is booked, a thread waits for
-/// something that no thread will do.
+/// A finished round schedules the next one. So if nothing is scheduled, a thread waits for something that no thread
+/// will do.
 fn no_deadlock(model: &Threads, state: &State, _: &Bag<'_, Event>) -> Holds {
     let name = |id: Id| &model.script(id).name;
     let wait = |id: Id| match model.waits_for(state, id)? {
@@ -131,7 +131,7 @@ fn a_lock_is_held(_: &Threads, state: &State, _: &Bag<'_, Event>) -> Holds {
     if state.threads.iter().any(|thread| thread.held != 0) { Ok(()) } else { NOT_YET }
 }
 
-fn who_is_joined_has_ended(model: &Threads, change: &Change<'_, Threads>) -> Holds {
+fn joined_thread_has_ended(model: &Threads, change: &Change<'_, Threads>) -> Holds {
     for fact in change.facts {
         if let What::Joined(by, thread) = fact.what
             && change.before.thread(thread).is_going()
@@ -146,7 +146,7 @@ fn who_is_joined_has_ended(model: &Threads, change: &Change<'_, Threads>) -> Hol
     Ok(())
 }
 
-fn nobody_is_abandoned(model: &Threads, change: &Change<'_, Threads>) -> Holds {
+fn no_thread_is_abandoned(model: &Threads, change: &Change<'_, Threads>) -> Holds {
     for fact in change.facts {
         if let What::Died(thread, with) = fact.what
             && change.after.thread(thread).life == Lifecycle::Abandoned
@@ -163,9 +163,12 @@ fn nobody_is_abandoned(model: &Threads, change: &Change<'_, Threads>) -> Holds {
 fn no_work_after_cancel(model: &Threads, change: &Change<'_, Threads>) -> Holds {
     for (id, before) in change.before.numbered() {
         let after = change.after.thread(id);
-        let place = |thread: &super::state::Thread| (thread.at, thread.done);
-        let went_on = before.is_going() && after.cancel == before.cancel;
-        if before.cancel == Cancel::Acknowledged && went_on && place(before) != place(after) {
+        let position = |thread: &super::state::Thread| (thread.at, thread.done);
+        let is_still_running = before.is_going() && after.cancel == before.cancel;
+        if before.cancel == Cancel::Acknowledged
+            && is_still_running
+            && position(before) != position(after)
+        {
             let name = &model.script(id).name;
             return Err(format!("{name} agreed to stop, but continued to work").into());
         }
@@ -173,7 +176,7 @@ fn no_work_after_cancel(model: &Threads, change: &Change<'_, Threads>) -> Holds 
     Ok(())
 }
 
-fn a_crash_stays_inside(model: &Threads, change: &Change<'_, Threads>) -> Holds {
+fn crash_is_isolated(model: &Threads, change: &Change<'_, Threads>) -> Holds {
     let crashed = change.facts.iter().find_map(|fact| match fact.what {
         What::Crashed(thread) => Some(thread),
         _ => None,

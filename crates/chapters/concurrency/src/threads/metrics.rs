@@ -1,4 +1,4 @@
-//! Numbers folded over what happened.
+//! What many runs of the lab measure.
 
 use kernel::{Edge, Fold, Metric, Span};
 

@@ -1,12 +1,12 @@
 //! Threads: how much sooner they finish work, and how they can harm each other.
 //!
-//! Several threads have begun and not ended: that is concurrency. Several run at the same instant:
-//! that is parallelism, and it takes several cores. A scheduler lends threads to cores for a
-//! quantum at a time, and between any two steps of one thread another may have its turn.
+//! Concurrency means that several threads have started and not ended. Parallelism means that several run at the same
+//! instant, which needs several cores. A scheduler gives a thread a core for one quantum at a time, and another thread
+//! may run between any two of its steps.
 //!
-//! **Who plays**: threads, each with a program counter and a few lines of pseudo-code; cores and a
-//! run queue; processes, whose threads share memory and crash together; and the user, who steps any
-//! thread that could continue, crashes one, asks one to stop, or removes the locks.
+//! **Actors**: threads, each with a program counter and a few lines of pseudo-code; cores and a run queue; processes,
+//! whose threads share memory and crash together; and the user, who steps any runnable thread, crashes one, asks one to
+//! stop, or removes the locks.
 //!
 //! **What can go wrong**: an update that is lost between a load and a store; threads that wait for
 //! each other in a circle; a join that does not wait; work that dies with the main thread; work
@@ -16,14 +16,14 @@
 //! in Check; four workers under a global interpreter lock, computing and then waiting; five
 //! philosophers, left fork then right.
 //!
-//! What the threads do is data: [`program`] has a list of operations for each. [`model`] has the
-//! rules, `stepping` what an operation does, `scheduler` which thread gets a core. Where a thread
-//! runs decides when something happens and never what can ([`room`]), so one text serves a run,
-//! which keeps to cores and quantum, and a search, which tries every order. How much sooner work is
-//! done is measured by running the model ([`speed_up`]) and compared with the laws ([`formulas`]).
+//! What the threads do is data: [`program`] has a list of operations for each. [`model`] has the rules, `stepping` what
+//! an operation does, `scheduler` which thread gets a core. The scheduler's state ([`room`]) decides only when a step
+//! happens, never which steps are possible. So the same model serves a run, which respects cores and quantum, and a
+//! search, which tries every interleaving. The speed-up is measured by running the model ([`speed_up`]) and compared
+//! with the laws ([`formulas`]).
 //!
-//! Real threads share out the jobs of [`job`], in the tab *For real* and by `faultline threads`;
-//! what their times say is in [`timing`].
+//! Real threads run the jobs of [`job`], in the tab *For real* and by `faultline threads`. [`timing`] evaluates their
+//! times.
 
 mod card;
 mod closed_forms;

@@ -9,7 +9,7 @@ use kernel::{Allowance, Budget, Class, Cx, Figure, Law, Metric, Model, Said, Sea
 use super::laws;
 use super::metrics;
 use super::program::{self, Id, Lock, Op, Script};
-use super::room::Room;
+use super::room::SchedulerState;
 use super::setup::{PAUSE, Program, RunAs, Setup};
 use super::speed_up::Measured;
 use super::state::{Cancel, Lifecycle, State, Thread};
@@ -30,13 +30,13 @@ pub struct Threads {
     pub(super) measured: Rc<OnceCell<Measured>>,
 }
 
-/// What happens by itself.
+/// A scheduled event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Event {
-    /// A thread takes its next step. It is booked for every thread that could go on; for one that
-    /// has no core it is due at the end of days, until it gets one.
+    /// A thread takes its next step. This is scheduled for every runnable thread. For a thread without a core it is due
+    /// at the end of time, until the thread gets one.
     Step(Id),
-    /// The answer that a thread waits for is there.
+    /// The I/O that a thread waits for completes.
     Answer(Id),
     /// A message arrives in the inbox.
     Arrive,
@@ -47,7 +47,7 @@ pub enum Event {
 /// A user action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Action {
-    /// A thread does what no process survives.
+    /// Crashes a thread, and its process with it.
     Crash(Id),
     /// Asks a thread to stop.
     Cancel(Id),
@@ -68,24 +68,24 @@ pub enum Reason {
     End(Id),
     /// A message.
     Message,
-    /// An answer from outside.
+    /// The completion of I/O.
     Answer,
 }
 
-/// How many threads there are of each kind: after a fact.
+/// How many threads are in each scheduling state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Load {
     /// On a core.
     pub running: u8,
-    /// Could go on, and wait for a core.
+    /// Runnable, and waiting for a core.
     pub ready: u8,
-    /// Wait for an answer.
+    /// Waiting for I/O.
     pub waiting: u8,
-    /// Wait for each other.
+    /// Waiting for another thread.
     pub blocked: u8,
 }
 
-/// What there is to tell about a step, with the load after it.
+/// What happened in a step, with the load after it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fact {
     /// What happened.
@@ -101,13 +101,13 @@ pub enum What {
     Began,
     /// The last thread came to its end.
     Finished,
-    /// A thread got a core, which had to switch to it or not.
+    /// A thread got a core. The flag says whether that needed a context switch.
     Ran(Id, u8, bool),
     /// A thread lost its core and waits for another.
     Yielded(Id),
-    /// A thread that could not go on now could, and waits for a core.
+    /// A thread has become runnable, and waits for a core.
     Woken(Id),
-    /// A thread cannot go on.
+    /// A thread is blocked.
     Stopped(Id, Reason),
     /// A thread did a part of its work for which a single core would have needed so long.
     Worked(Id, Span),
@@ -129,7 +129,7 @@ pub enum What {
     Left(Id),
     /// A thread started another.
     Spawned(Id, Id),
-    /// A thread went on behind the join of another.
+    /// A thread's join of another has returned.
     Joined(Id, Id),
     /// A thread detached another.
     Detached(Id, Id),
@@ -145,7 +145,7 @@ pub enum What {
     Acknowledged(Id),
     /// A thread came to its end.
     Ended(Id),
-    /// A thread did what its process did not survive.
+    /// A thread crashed.
     Crashed(Id),
     /// A thread died with its process: it crashed, or its main thread ended.
     Died(Id, Id),
@@ -173,7 +173,7 @@ impl Threads {
         self.script(thread).ops.get(usize::from(state.thread(thread).at)).copied()
     }
 
-    /// Whether two threads are of one process: what one of them does to it, it does to the other.
+    /// Whether two threads belong to the same process, and so crash together.
     #[must_use]
     pub fn is_same_process(&self, one: Id, other: Id) -> bool {
         self.setup.run_as != RunAs::Processes || one == other
@@ -200,7 +200,7 @@ impl Threads {
         self.scripts.iter().any(|script| script.can_be_cancelled())
     }
 
-    /// What a thread waits for; `None` when it could go on, or has come to its end.
+    /// What a thread waits for. `None` if it is runnable or has ended.
     #[must_use]
     pub fn waits_for(&self, state: &State, thread: Id) -> Option<Reason> {
         if state.thread(thread).life == Lifecycle::Waiting {
@@ -224,7 +224,7 @@ impl Threads {
         }
     }
 
-    /// Whether a thread could go on, if it had a core.
+    /// Whether a thread is runnable.
     #[must_use]
     pub fn can_go_on(&self, state: &State, thread: Id) -> bool {
         state.thread(thread).life == Lifecycle::Alive && self.waits_for(state, thread).is_none()
@@ -247,8 +247,8 @@ impl Threads {
         cx.tell(Fact { what, load: self.load(state) });
     }
 
-    /// The state before anybody has a core.
-    fn first(&self) -> State {
+    /// The state at the start of a round, before any thread has a core.
+    fn initial_state(&self) -> State {
         let life =
             |script: &Script| if script.is_first { Lifecycle::Alive } else { Lifecycle::Unborn };
         let mut state = State {
@@ -257,11 +257,11 @@ impl Threads {
             added: 0,
             inbox: 0,
             are_locks_off: false,
-            room: Room::new(self.setup.cores),
+            room: SchedulerState::new(self.setup.cores),
         };
         for id in 0..self.scripts.len() as Id {
             if state.thread(id).life == Lifecycle::Alive {
-                self.arrive(&mut state, id);
+                self.follow_repeats(&mut state, id);
             }
         }
         state
@@ -270,20 +270,20 @@ impl Threads {
     /// Begins a round. The tally continues, and removed locks stay removed.
     fn begin(&self, state: &mut State, cx: &mut Cx<'_, Threads>) {
         cx.cancel_where(|_| true);
-        let fresh = self.first();
-        let room = Room { tally: state.room.tally, ..fresh.room };
+        let fresh = self.initial_state();
+        let room = SchedulerState { tally: state.room.tally, ..fresh.room };
         *state = State { are_locks_off: state.are_locks_off, room, ..fresh };
         self.tell(state, What::Began, cx);
     }
 
     fn crash(&self, state: &mut State, by: Id, cx: &mut Cx<'_, Threads>) {
         self.tell(state, What::Crashed(by), cx);
-        self.die(state, by, Lifecycle::Crashed, cx);
+        self.kill_process(state, by, Lifecycle::Crashed, cx);
         self.end(state, by, Lifecycle::Crashed, cx);
     }
 
-    /// Books the next round once no thread continues.
-    fn book_again(&self, state: &mut State, cx: &mut Cx<'_, Threads>) {
+    /// Schedules the next round once all threads have ended.
+    fn schedule_next_round(&self, state: &mut State, cx: &mut Cx<'_, Threads>) {
         // An endless program is over only after a crash.
         if !state.is_over() {
             return;
@@ -317,7 +317,7 @@ impl Model for Threads {
 
     /// At the start no thread has a core: the first event begins the first round.
     fn start(&self) -> (State, Vec<(Span, Event)>) {
-        let mut state = self.first();
+        let mut state = self.initial_state();
         state.threads.iter_mut().for_each(|thread| thread.life = Lifecycle::Unborn);
         (state, vec![(Span::ZERO, Event::Again)])
     }
@@ -325,10 +325,10 @@ impl Model for Threads {
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Threads>) {
         match event {
             Event::Step(thread) => {
-                self.seize(state, thread, cx);
+                self.ensure_on_core(state, thread, cx);
                 self.step(state, thread, cx);
             }
-            Event::Answer(thread) => self.answer(state, thread, cx),
+            Event::Answer(thread) => self.on_io_done(state, thread, cx),
             Event::Arrive => {
                 state.inbox += 1;
                 self.tell(state, What::Arrived, cx);
@@ -336,7 +336,7 @@ impl Model for Threads {
             Event::Again => self.begin(state, cx),
         }
         self.schedule(state, cx);
-        self.book_again(state, cx);
+        self.schedule_next_round(state, cx);
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Threads>) {
@@ -353,7 +353,7 @@ impl Model for Threads {
             Action::Restart => self.begin(state, cx),
         }
         self.schedule(state, cx);
-        self.book_again(state, cx);
+        self.schedule_next_round(state, cx);
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {

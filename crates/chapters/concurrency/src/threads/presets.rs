@@ -1,4 +1,4 @@
-//! Named recipes.
+//! The presets.
 
 lab_kit::presets! { super::knobs::KNOBS;
     "counter-with-a-mutex", "Counter with a mutex", "seed=3",

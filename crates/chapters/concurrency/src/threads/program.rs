@@ -5,7 +5,7 @@
 
 use super::setup::{Locking, Mistake, Program, Setup, Sharing};
 
-/// A thread, by number: its place in the list of threads.
+/// A thread, by its index in the list of threads.
 pub type Id = u8;
 /// A lock, by number.
 pub type Lock = u8;
@@ -15,7 +15,7 @@ pub type Lock = u8;
 pub enum Op {
     /// Computes for so many steps; it may lose its core between two of them.
     Compute(u8),
-    /// Calls something that answers later, and needs no core until then.
+    /// Starts I/O, and needs no core until it completes.
     Wait,
     /// Reads the counter into the register.
     Load,
@@ -46,11 +46,11 @@ pub enum Op {
     Leave,
     /// Starts a thread.
     Spawn(Id),
-    /// Waits until a thread has ended; without patience, continues as if it had.
+    /// Waits until a thread has ended. A join with a timeout continues as if it had.
     Join {
         /// The thread.
         thread: Id,
-        /// Whether it waits for as long as it takes.
+        /// Whether it waits without a timeout.
         is_patient: bool,
     },
     /// Detaches a thread: no thread will join it.
@@ -64,12 +64,11 @@ pub enum Op {
         /// Whether it then stops.
         is_heeded: bool,
     },
-    /// Goes back, until the part from there was gone through so many times; zero is for ever. It
-    /// takes no step.
+    /// Loops back until the body has run `times` times, or for ever if that is zero. It takes no step.
     Repeat {
-        /// Where the part begins.
+        /// The first operation of the loop's body.
         from: u8,
-        /// How many times it is gone through.
+        /// The number of iterations.
         times: u8,
     },
 }
@@ -79,7 +78,7 @@ pub enum Op {
 pub struct Script {
     /// The thread's name.
     pub name: String,
-    /// Its operations in order; behind the last it ends.
+    /// Its operations in order. It ends after the last one.
     pub ops: Vec<Op>,
     /// Whether it is there from the start, or is started by another.
     pub is_first: bool,
@@ -90,7 +89,7 @@ impl Script {
         Script { name: name.into(), ops, is_first: true }
     }
 
-    /// Whether it ever looks whether it was asked to stop.
+    /// Whether it ever checks for a request to stop.
     #[must_use]
     pub fn can_be_cancelled(&self) -> bool {
         self.ops.iter().any(|op| matches!(op, Op::Checkpoint { .. }))
@@ -107,7 +106,7 @@ pub struct Division {
 }
 
 impl Division {
-    /// Divides the work among the workers; those in front take the remainder.
+    /// Divides the work among the workers. The first workers take the remainder.
     #[must_use]
     pub fn of(setup: &Setup) -> Division {
         let (work, workers) = (u32::from(setup.work), u32::from(setup.threads));

@@ -1,8 +1,8 @@
 //! The machine: which thread is on which core, and which threads wait for one.
 //!
-//! The room says when a step happens, never which steps can happen: a thread that could continue
-//! has its step booked, with a core or without one. So a run keeps to cores and quantum, the user
-//! may step any thread that could continue, and a search tries them all.
+//! The scheduler's state decides when a step happens, never which steps can happen: every runnable thread has its step
+//! scheduled, with or without a core. So a run respects cores and quantum, the user may step any runnable thread, and a
+//! search tries them all.
 
 use super::program::Id;
 
@@ -16,10 +16,10 @@ pub struct Core {
     pub running: Option<Id>,
     /// The thread that was on it last.
     pub last: Option<Id>,
-    /// How many steps it has taken since it came.
+    /// How many steps the running thread has taken on it.
     pub slice: u8,
-    /// Whether its next step is booked.
-    pub(super) is_booked: bool,
+    /// Whether the running thread's next step is scheduled.
+    pub(super) is_scheduled: bool,
 }
 
 /// Counts so far, for the figures next to the picture.
@@ -27,7 +27,7 @@ pub struct Core {
 pub struct Tally {
     /// Rounds that were finished.
     pub rounds: u32,
-    /// How often a core went on to another thread.
+    /// The number of context switches.
     pub switches: u32,
     /// Additions that another overwrote.
     pub lost: u32,
@@ -37,9 +37,9 @@ pub struct Tally {
     pub passed_over: [u32; THREADS_MAX],
 }
 
-/// Cores, queue and tally.
+/// The cores, the run queue, and counters.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
-pub struct Room {
+pub struct SchedulerState {
     /// The cores.
     pub cores: Vec<Core>,
     /// Threads that could continue and have no core, the one that has waited longest first.
@@ -48,11 +48,11 @@ pub struct Room {
     pub tally: Tally,
 }
 
-impl Room {
-    /// A room without threads.
+impl SchedulerState {
+    /// Idle cores and an empty run queue.
     #[must_use]
-    pub fn new(cores: u8) -> Room {
-        Room { cores: vec![Core::default(); cores.into()], ..Room::default() }
+    pub fn new(cores: u8) -> SchedulerState {
+        SchedulerState { cores: vec![Core::default(); cores.into()], ..SchedulerState::default() }
     }
 
     /// The core that a thread is on.
@@ -61,7 +61,7 @@ impl Room {
         self.cores.iter().position(|core| core.running == Some(thread))
     }
 
-    /// Whether a thread is in the room: on a core or in the queue.
+    /// Whether a thread is on a core or in the run queue.
     #[must_use]
     pub fn has(&self, thread: Id) -> bool {
         self.core_of(thread).is_some() || self.queue.contains(&thread)
@@ -80,20 +80,20 @@ impl Room {
         self.queue.retain(|queued| *queued != thread);
         let has_switched = self.cores[core].last != Some(thread);
         self.cores[core] =
-            Core { running: Some(thread), last: Some(thread), slice: 0, is_booked: false };
+            Core { running: Some(thread), last: Some(thread), slice: 0, is_scheduled: false };
         self.tally.passed_over[usize::from(thread)] = 0;
         self.tally.switches = self.tally.switches.saturating_add(u32::from(has_switched));
         has_switched
     }
 
-    /// The booked step of the thread on a core happens.
+    /// Counts a step of the thread on a core: its time slice grows, and the queued threads have waited one step more.
     pub(super) fn tick(&mut self, core: usize) {
         for id in &self.queue {
             let passed_over = &mut self.tally.passed_over[usize::from(*id)];
             *passed_over = passed_over.saturating_add(1);
         }
         let core = &mut self.cores[core];
-        (core.slice, core.is_booked) = (core.slice.saturating_add(1), false);
+        (core.slice, core.is_scheduled) = (core.slice.saturating_add(1), false);
     }
 
     /// The threads that are on a core.
@@ -101,3 +101,7 @@ impl Room {
         self.cores.iter().filter_map(|core| core.running)
     }
 }
+
+// The released name.
+#[doc(hidden)]
+pub use self::SchedulerState as Room;

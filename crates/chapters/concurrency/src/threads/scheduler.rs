@@ -8,40 +8,40 @@ use super::setup::{PROCESS_SWITCH, Policy, RunAs};
 use super::state::State;
 
 /// How long something takes.
-const LENGTH: u8 = 0;
+const DURATION: u8 = 0;
 
 /// The step of a thread that has no core is due at the end of time. It never comes by itself,
 /// because a thread gives up its core long before.
 const NEVER: Span = Span::micros(u64::MAX);
 
 impl Threads {
-    /// A length of time about as long as this one.
-    pub(super) fn uneven(&self, mean: Span, cx: &mut Cx<'_, Threads>) -> Wait {
+    /// A random duration around this mean.
+    pub(super) fn with_jitter(&self, mean: Span, cx: &mut Cx<'_, Threads>) -> Wait {
         let part = mean.as_micros() * u64::from(self.setup.uneven_percent) / 100;
         let part = Span::micros(part);
-        cx.delay(Draw::next(LENGTH), Delay::Between(mean - part, mean + part))
+        cx.delay(Draw::next(DURATION), Delay::Between(mean - part, mean + part))
     }
 
     /// A thread whose step happens is on a core. If it had none, the user or a search chose it, and
     /// another thread loses its core.
-    pub(super) fn seize(&self, state: &mut State, id: Id, cx: &mut Cx<'_, Threads>) {
+    pub(super) fn ensure_on_core(&self, state: &mut State, id: Id, cx: &mut Cx<'_, Threads>) {
         if let Some(core) = state.room.core_of(id) {
             state.room.tick(core);
             return;
         }
         let core = self.core_for(state, id);
-        if let Some(displaced) = state.room.cores[core].running {
-            self.displace(state, displaced, cx);
+        if let Some(preempted) = state.room.cores[core].running {
+            self.preempt(state, preempted, cx);
         }
         self.put(state, id, core, cx);
         state.room.tick(core);
     }
 
-    /// The core that a thread would get by force: that of the thread with the interpreter's lock,
-    /// an idle one, or the one whose thread has had it longest.
+    /// The core for a thread that has to run now: that of the holder of the interpreter lock, or else an idle one, or
+    /// else the one whose thread has run longest.
     fn core_for(&self, state: &State, id: Id) -> usize {
         let cores = &state.room.cores;
-        let in_the_way = cores
+        let gil_holder = cores
             .iter()
             .position(|core| core.running.is_some_and(|other| self.is_excluded_by(id, other)));
         let idle = || cores.iter().position(|core| core.running.is_none());
@@ -49,7 +49,7 @@ impl Threads {
             let longest = (0..cores.len()).rev().max_by_key(|core| cores[*core].slice);
             longest.expect("there is a core")
         };
-        in_the_way.or_else(idle).unwrap_or_else(longest)
+        gil_holder.or_else(idle).unwrap_or_else(longest)
     }
 
     /// Whether a thread cannot run while another does: they share an interpreter's lock.
@@ -64,7 +64,7 @@ impl Threads {
     }
 
     /// Takes the core from a thread that could continue.
-    fn displace(&self, state: &mut State, id: Id, cx: &mut Cx<'_, Threads>) {
+    fn preempt(&self, state: &mut State, id: Id, cx: &mut Cx<'_, Threads>) {
         cx.cancel(&Event::Step(id));
         state.room.remove(id);
         self.enqueue(state, id, cx);
@@ -76,7 +76,7 @@ impl Threads {
         cx.after(NEVER, Event::Step(id));
     }
 
-    /// Puts a thread on a core; the answer is what the switch to it takes.
+    /// Puts a thread on a core, and returns the cost of the context switch.
     fn put(&self, state: &mut State, id: Id, core: usize, cx: &mut Cx<'_, Threads>) -> Span {
         let has_switched = state.room.put(id, core);
         self.tell(state, What::Ran(id, core as u8, has_switched), cx);
@@ -87,8 +87,8 @@ impl Threads {
         }
     }
 
-    /// Makes sure that exactly the threads that can continue are on a core or in the queue with a
-    /// step booked, and that no core is idle while a thread could use it.
+    /// Ensures that exactly the runnable threads are on a core or in the queue, each with a step scheduled, and that no
+    /// core is idle while a thread could use it.
     pub(super) fn schedule(&self, state: &mut State, cx: &mut Cx<'_, Threads>) {
         for id in 0..state.threads.len() as Id {
             match (self.can_go_on(state, id), state.room.core_of(id)) {
@@ -108,16 +108,16 @@ impl Threads {
                 _ => {}
             }
         }
-        self.go_on(state, cx);
-        self.fill(state, cx);
+        self.continue_running(state, cx);
+        self.fill_idle_cores(state, cx);
     }
 
-    /// A thread on a core without a booked step takes another one, or yields when its quantum is
-    /// over.
-    fn go_on(&self, state: &mut State, cx: &mut Cx<'_, Threads>) {
+    /// Schedules the next step of each running thread that has none. A thread whose quantum is over yields instead, if
+    /// another thread can take its core.
+    fn continue_running(&self, state: &mut State, cx: &mut Cx<'_, Threads>) {
         for core in 0..state.room.cores.len() {
             let Some(id) = state.room.cores[core].running else { continue };
-            if state.room.cores[core].is_booked {
+            if state.room.cores[core].is_scheduled {
                 continue;
             }
             let slice = state.room.cores[core].slice;
@@ -126,9 +126,9 @@ impl Threads {
                 self.enqueue(state, id, cx);
                 self.tell(state, What::Yielded(id), cx);
             } else {
-                let length = self.length(state, id, cx);
-                cx.after(length, Event::Step(id));
-                state.room.cores[core].is_booked = true;
+                let duration = self.step_duration(state, id, cx);
+                cx.after(duration, Event::Step(id));
+                state.room.cores[core].is_scheduled = true;
             }
         }
     }
@@ -144,7 +144,7 @@ impl Threads {
     }
 
     /// Gives every idle core to the next in the queue.
-    fn fill(&self, state: &mut State, cx: &mut Cx<'_, Threads>) {
+    fn fill_idle_cores(&self, state: &mut State, cx: &mut Cx<'_, Threads>) {
         for core in 0..state.room.cores.len() {
             if state.room.cores[core].running.is_some() {
                 continue;
@@ -157,9 +157,9 @@ impl Threads {
             let Some(id) = next else { break };
             cx.cancel(&Event::Step(id));
             let switch = self.put(state, id, core, cx);
-            let length = self.length(state, id, cx);
-            cx.after(length + switch, Event::Step(id));
-            state.room.cores[core].is_booked = true;
+            let duration = self.step_duration(state, id, cx);
+            cx.after(duration + switch, Event::Step(id));
+            state.room.cores[core].is_scheduled = true;
         }
     }
 }

@@ -7,7 +7,7 @@ use super::knobs::{KNOBS, Values};
 /// How long one step of a thread takes, unless stated otherwise. About a thousand times as long as
 /// on a real machine, so that the user can watch.
 pub const STEP: Span = Span::millis(200);
-/// How long it takes to ask others for something: to call, to join, to start.
+/// The cost of a call that starts I/O, or that spawns or joins a thread.
 pub const CALL: Span = Span::millis(20);
 /// A process costs so many times as much to start as a thread.
 pub const PROCESS_START: u64 = 10;
@@ -23,7 +23,7 @@ pub enum Program {
     Counter,
     /// Work that computes, divided among workers.
     Compute,
-    /// Work that waits for others to answer.
+    /// I/O-bound work.
     Wait,
     /// Work that computes and waits in turn.
     Mixed,
@@ -60,7 +60,7 @@ impl Program {
     }
 }
 
-/// What a thread is to the operating system.
+/// Whether workers are threads, threads under an interpreter lock, or processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RunAs {
     /// Threads of one process.
@@ -98,7 +98,7 @@ impl Sharing {
 /// How a thread that needs two locks takes them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Locking {
-    /// Its own first one first: left, then right.
+    /// In the thread's own order: left, then right.
     Crossed,
     /// The one with the smaller number first.
     Ordered,
@@ -156,7 +156,7 @@ pub struct Setup {
     pub threads: u8,
     /// How many cores.
     pub cores: u8,
-    /// What a thread is to the operating system.
+    /// Whether workers are threads, threads under an interpreter lock, or processes.
     pub run_as: RunAs,
     /// How threads share the counter.
     pub sharing: Sharing,
@@ -174,7 +174,7 @@ pub struct Setup {
     pub start: Span,
     /// What it costs to copy a message or a result to another memory, and how long it travels.
     pub copy: Span,
-    /// How long others take to answer.
+    /// The latency of I/O.
     pub io: Span,
     /// How much of the work one thread has to do before the others start, in per cent.
     pub serial_percent: u8,
@@ -238,16 +238,16 @@ impl Setup {
             uneven_percent: knob.uneven,
             additions: knob.additions,
         };
-        setup.judged()
+        setup.validated()
     }
 
-    /// Refuses what makes no program.
-    fn judged(self) -> Result<Setup, String> {
+    /// Rejects combinations that make no valid program.
+    fn validated(self) -> Result<Setup, String> {
         if self.threads == 0 || self.cores == 0 {
             return Err("a program needs a thread and a core: give at least one of each".into());
         }
-        let is_table = self.program == Program::Philosophers;
-        if is_table && !(2..=7).contains(&self.threads) {
+        let is_philosophers = self.program == Program::Philosophers;
+        if is_philosophers && !(2..=7).contains(&self.threads) {
             return Err(format!(
                 "philosophers need a neighbour, and the table has seven places: “threads” cannot \
                  be {}, choose 2 to 7",
@@ -265,7 +265,7 @@ impl Setup {
         Ok(self)
     }
 
-    /// The useful time of one task: what a single core needs, and how long the answer takes.
+    /// The useful time of one task: its time on a core, plus its I/O latency.
     #[must_use]
     pub fn task(&self) -> Span {
         match self.program {

@@ -1,4 +1,4 @@
-//! How much sooner the work is done, measured: the model itself, run with one to eight workers.
+//! The speed-up, measured by running the model with one to eight workers.
 
 use kernel::sweep::Gauge;
 use kernel::{Machine, Nature, Time, World};
@@ -17,7 +17,7 @@ pub const WORKERS_MAX: u8 = 8;
 pub struct Point {
     /// How many workers there were.
     pub workers: u8,
-    /// Useful work over the time that it took: as many single cores would have been as fast.
+    /// The measured speed-up: useful work divided by the elapsed time.
     pub measured: f64,
     /// What the law says.
     pub law: f64,
@@ -30,7 +30,7 @@ pub struct Measured {
     pub fixed: Vec<Point>,
     /// Work that grows with the workers: Gustafson's question.
     pub scaled: Vec<Point>,
-    /// The setup as it is, with its own cores and threads.
+    /// The speed-up of the setup itself, with its own cores and threads.
     pub here: f64,
     /// The serial part of the work, with one worker.
     pub serial_share: f64,
@@ -65,21 +65,21 @@ fn measure(setup: &Setup) -> Measured {
 /// A round has at most so many steps: 240 tasks of three steps and a call for each of nine threads,
 /// with a switch between any two.
 const STEPS_MAX: u64 = 50_000;
-/// So many steps are taken before it is asked whether a round is over.
-const BITE: u64 = 64;
+/// The number of steps between two checks for the end of the round.
+const BATCH_STEPS: u64 = 64;
 
-/// What one round of a setup comes to: useful work over time.
+/// The speed-up of one round: useful work divided by the elapsed time.
 fn speed_up(setup: Setup) -> f64 {
     let work = setup.task() * Division::of(&setup).tasks().into();
-    // Naming the search here would load it with the picture.
+    // A reference to the real search would add its code to the picture's wasm chunk.
     let unsearched: kernel::world::Searcher = |_, _, _| unreachable!("this world only runs");
     let mut world = World::searched_by(Threads::new(setup), 1, Nature::default(), unsearched);
     let machine: &mut dyn Machine = &mut world;
     let index = machine.metrics().iter().position(|metric| metric.key == MAKESPAN);
     let index = index.expect("the lab measures how long a round takes");
     let mut gauge = Gauge::new(machine, false);
-    for _ in 0..STEPS_MAX / BITE {
-        machine.measure(Time::END, BITE, &mut gauge);
+    for _ in 0..STEPS_MAX / BATCH_STEPS {
+        machine.measure(Time::END, BATCH_STEPS, &mut gauge);
         if let Some(seconds) = machine.readings(&gauge, machine.now())[index] {
             return work.as_secs_f64() / seconds;
         }

@@ -1,9 +1,9 @@
-//! Everything at one step: the threads, and what they share.
+//! The state at one step: the threads, and what they share.
 
 use std::hash::{Hash, Hasher};
 
 use super::program::{Id, Lock};
-use super::room::Room;
+use super::room::SchedulerState;
 
 /// Where a thread is between its start and its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -12,7 +12,7 @@ pub enum Lifecycle {
     Unborn,
     /// It continues as soon as it can and has a core.
     Alive,
-    /// It waits for an answer from outside.
+    /// It waits for I/O.
     Waiting,
     /// It came to its end.
     Ended,
@@ -40,9 +40,9 @@ pub struct Thread {
     pub life: Lifecycle,
     /// Its program counter: the operation that is next.
     pub at: u8,
-    /// How many steps of that operation are behind it.
+    /// How many steps of that operation it has completed.
     pub done: u8,
-    /// How many times it has gone through the part that it repeats.
+    /// How many iterations of its loop it has completed.
     pub turn: u8,
     /// What it read from the counter.
     pub register: u8,
@@ -86,7 +86,7 @@ impl Thread {
     }
 }
 
-/// Everything at one step, but for what is booked.
+/// The state at one step, without the scheduled events.
 #[derive(Clone, Debug)]
 pub struct State {
     /// By number.
@@ -99,14 +99,14 @@ pub struct State {
     pub inbox: u8,
     /// Whether the user removed the locks: then every lock is free for every thread.
     pub are_locks_off: bool,
-    /// Where the threads run, and counts. It decides when something happens, never what can happen,
-    /// so it does not enter equality or hash: a search merges states that differ only in it.
-    pub room: Room,
+    /// The scheduler's state. It decides when a step happens, never which steps are possible, so equality and hash
+    /// ignore it: a search merges states that differ only in it.
+    pub room: SchedulerState,
 }
 
 impl PartialEq for State {
     fn eq(&self, other: &State) -> bool {
-        self.known() == other.known()
+        self.identity() == other.identity()
     }
 }
 
@@ -114,12 +114,12 @@ impl Eq for State {}
 
 impl Hash for State {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.known().hash(hasher);
+        self.identity().hash(hasher);
     }
 }
 
 impl State {
-    fn known(&self) -> (&[Thread], u8, u8, u8, bool) {
+    fn identity(&self) -> (&[Thread], u8, u8, u8, bool) {
         (&self.threads, self.counter, self.added, self.inbox, self.are_locks_off)
     }
 

@@ -21,7 +21,7 @@ impl Threads {
             }
             Op::Wait => {
                 state.thread_mut(id).life = Lifecycle::Waiting;
-                let answer = self.uneven(self.setup.io, cx);
+                let answer = self.with_jitter(self.setup.io, cx);
                 cx.after(answer, Event::Answer(id));
                 self.tell(state, What::Worked(id, CALL), cx);
                 return;
@@ -86,7 +86,7 @@ impl Threads {
                     }
                 }
             }
-            Op::Spawn(_) | Op::Join { .. } | Op::Detach(_) => self.treat(state, id, op, cx),
+            Op::Spawn(_) | Op::Join { .. } | Op::Detach(_) => self.manage_thread(state, id, op, cx),
             Op::Repeat { .. } => unreachable!("going back takes no step"),
         }
         self.advance(state, id, cx);
@@ -103,12 +103,12 @@ impl Threads {
     }
 
     /// Starts, joins or detaches another thread.
-    fn treat(&self, state: &mut State, id: Id, op: Op, cx: &mut Cx<'_, Threads>) {
+    fn manage_thread(&self, state: &mut State, id: Id, op: Op, cx: &mut Cx<'_, Threads>) {
         match op {
             Op::Spawn(other) => {
                 *state.thread_mut(other) = Thread::new(Lifecycle::Alive);
                 self.tell(state, What::Spawned(id, other), cx);
-                self.settle(state, other, cx);
+                self.continue_or_end(state, other, cx);
             }
             Op::Join { thread: other, .. } => self.tell(state, What::Joined(id, other), cx),
             Op::Detach(other) => {
@@ -119,14 +119,14 @@ impl Threads {
         }
     }
 
-    /// The answer that a thread waited for is there.
-    pub(super) fn answer(&self, state: &mut State, id: Id, cx: &mut Cx<'_, Threads>) {
+    /// The I/O that a thread waited for has completed.
+    pub(super) fn on_io_done(&self, state: &mut State, id: Id, cx: &mut Cx<'_, Threads>) {
         state.thread_mut(id).life = Lifecycle::Alive;
         self.tell(state, What::Worked(id, self.setup.io), cx);
         self.advance(state, id, cx);
     }
 
-    /// Goes on to the operation behind the one that is done.
+    /// Moves on to the next operation.
     fn advance(&self, state: &mut State, id: Id, cx: &mut Cx<'_, Threads>) {
         let next = state.thread(id).at + 1;
         self.go_to(state, id, next, cx);
@@ -135,24 +135,24 @@ impl Threads {
     fn go_to(&self, state: &mut State, id: Id, at: u8, cx: &mut Cx<'_, Threads>) {
         let thread = state.thread_mut(id);
         (thread.at, thread.done) = (at, 0);
-        self.settle(state, id, cx);
+        self.continue_or_end(state, id, cx);
     }
 
-    /// Goes back where the script says so, and ends behind its last operation.
-    fn settle(&self, state: &mut State, id: Id, cx: &mut Cx<'_, Threads>) {
-        if self.arrive(state, id) {
+    /// Follows the script's loops, and ends the thread after its last operation.
+    fn continue_or_end(&self, state: &mut State, id: Id, cx: &mut Cx<'_, Threads>) {
+        if self.follow_repeats(state, id) {
             return;
         }
         self.end(state, id, Lifecycle::Ended, cx);
         let is_main = id == 0 && self.setup.program.has_main();
         if is_main {
-            self.die(state, id, Lifecycle::Abandoned, cx);
+            self.kill_process(state, id, Lifecycle::Abandoned, cx);
         }
     }
 
-    /// Follows the repeats; says whether there is an operation to do. The register is of no use
-    /// after that and is cleared, so that states with the same meaning are equal.
-    pub(super) fn arrive(&self, state: &mut State, id: Id) -> bool {
+    /// Follows the loops, and returns whether an operation is left. The register is not needed after an iteration and
+    /// is cleared, so that equivalent states are equal.
+    pub(super) fn follow_repeats(&self, state: &mut State, id: Id) -> bool {
         let thread = &mut state.threads[usize::from(id)];
         loop {
             match self.script(id).ops.get(usize::from(thread.at)) {
@@ -188,8 +188,8 @@ impl Threads {
         }
     }
 
-    /// All threads of a process die with this one.
-    pub(super) fn die(
+    /// Kills the other threads of this thread's process.
+    pub(super) fn kill_process(
         &self,
         state: &mut State,
         with: Id,
@@ -205,7 +205,7 @@ impl Threads {
     }
 
     /// How long the next step of a thread takes.
-    pub(super) fn length(&self, state: &State, id: Id, cx: &mut Cx<'_, Threads>) -> Wait {
+    pub(super) fn step_duration(&self, state: &State, id: Id, cx: &mut Cx<'_, Threads>) -> Wait {
         let is_measured = self.setup.program.is_measured();
         let is_process = !self.is_same_process(0, 1);
         let call = if is_measured { CALL } else { STEP };
@@ -219,6 +219,6 @@ impl Threads {
             Some(Op::Send) => call + self.setup.copy,
             _ => STEP,
         };
-        self.uneven(span, cx)
+        self.with_jitter(span, cx)
     }
 }

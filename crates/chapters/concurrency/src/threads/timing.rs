@@ -1,9 +1,8 @@
-//! What measured times say of sharing a job out: speed-up, efficiency, and the part of the work
-//! that was done by one thread alone, as the law of Amdahl (AFIPS 1967) has it.
+//! Evaluates measured times of a parallel job: speed-up, efficiency, and the serial fraction of Amdahl's law (AFIPS
+//! 1967).
 //!
-//! The serial part is no property of a program that one could look up: it is worked out backwards
-//! from the times. So it also holds what is not in the law: handing out, copying, waiting for the
-//! slowest part, and other programs on the machine (Karp and Flatt, CACM 33:5, 1990).
+//! The serial fraction is estimated from the times. So it also includes costs that the law ignores: distributing and
+//! copying work, waiting for the slowest part, and other programs on the machine (Karp and Flatt, CACM 33:5, 1990).
 
 /// How much faster so many threads were than one.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -21,14 +20,13 @@ impl Point {
         is_measured.then(|| Point { threads, speedup: alone_ms / shared_ms })
     }
 
-    /// The speed-up of each thread: one where no thread's time is lost.
+    /// The speed-up per thread. It is 1 if no thread's time is wasted.
     pub fn efficiency(self) -> f64 {
         self.speedup / f64::from(self.threads)
     }
 
-    /// The experimentally determined serial fraction of Karp and Flatt: what the law of Amdahl
-    /// would take the serial part to be, had it made this point. Below zero where the threads were
-    /// faster than the law allows, and `None` for one thread, of which the law says nothing.
+    /// The experimentally determined serial fraction of Karp and Flatt: the fraction with which Amdahl's law gives this
+    /// point. Negative for a superlinear speed-up, and `None` for one thread.
     pub fn karp_flatt(self) -> Option<f64> {
         let alone = 1.0 / f64::from(self.threads);
         (self.threads > 1).then(|| (1.0 / self.speedup - alone) / (1.0 - alone))
@@ -38,13 +36,13 @@ impl Point {
 /// The serial part, 0 to 1, whose curve lies nearest to all points: by least squares over the
 /// times, in which the law is a straight line. `None` where no point has more than one thread.
 pub fn serial_part(points: &[Point]) -> Option<f64> {
-    let (mut above, mut below) = (0.0, 0.0);
+    let (mut numerator, mut denominator) = (0.0, 0.0);
     for point in points.iter().filter(|point| point.threads > 1) {
         let alone = 1.0 / f64::from(point.threads);
-        above += (1.0 / point.speedup - alone) * (1.0 - alone);
-        below += (1.0 - alone) * (1.0 - alone);
+        numerator += (1.0 / point.speedup - alone) * (1.0 - alone);
+        denominator += (1.0 - alone) * (1.0 - alone);
     }
-    (below > 0.0).then(|| (above / below).clamp(0.0, 1.0))
+    (denominator > 0.0).then(|| (numerator / denominator).clamp(0.0, 1.0))
 }
 
 #[cfg(test)]

@@ -18,14 +18,14 @@ pub fn lock_name(model: &Threads, lock: Lock) -> String {
     }
 }
 
-/// The operation at a place of a script, as a line of pseudo-code.
+/// The operation at an index of a script, as a line of pseudo-code.
 #[must_use]
 pub fn line(model: &Threads, place: usize, op: &Op) -> String {
     let name = |id: &Id| &model.script(*id).name;
-    let is_table = model.setup.program == Program::Philosophers;
+    let is_philosophers = model.setup.program == Program::Philosophers;
     match op {
         // A philosopher first thinks; the only other thing that takes time is to eat.
-        Op::Compute(_) if is_table => if place == 0 { "think" } else { "eat" }.to_owned(),
+        Op::Compute(_) if is_philosophers => if place == 0 { "think" } else { "eat" }.to_owned(),
         Op::Compute(1) => "compute".to_owned(),
         Op::Compute(steps) => format!("compute {steps} steps"),
         Op::Wait => "wait for I/O".to_owned(),
@@ -121,7 +121,7 @@ fn worked(model: &Threads, name: &str, span: Span) -> String {
     }
 }
 
-/// A booked event in a few words.
+/// A scheduled event in a few words.
 pub(super) fn name_event(model: &Threads, event: &Event) -> String {
     match event {
         Event::Step(id) => format!("the next step of {}", model.script(*id).name),

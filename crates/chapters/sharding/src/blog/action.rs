@@ -15,7 +15,7 @@ pub enum Action {
     Delete(u32),
     /// The first follows the second.
     Follow(User, User),
-    /// The first follows the second no more.
+    /// The first user unfollows the second.
     Unfollow(User, User),
     /// A user reads their home timeline, from its newest post.
     Home(User),
@@ -34,7 +34,7 @@ pub enum Action {
 }
 
 impl Action {
-    /// Reads the text form; `None` where it is none.
+    /// Parses the text form. Returns `None` if the text is invalid.
     pub fn read(text: &str) -> Option<Action> {
         let mut words = text.split(' ');
         let verb = words.next()?;
@@ -64,8 +64,8 @@ impl fmt::Display for Action {
         match self {
             Action::Post(user) => write!(f, "post {user}"),
             Action::Delete(number) => write!(f, "delete {number}"),
-            Action::Follow(who, whom) => write!(f, "follow {who} {whom}"),
-            Action::Unfollow(who, whom) => write!(f, "unfollow {who} {whom}"),
+            Action::Follow(follower, followee) => write!(f, "follow {follower} {followee}"),
+            Action::Unfollow(follower, followee) => write!(f, "unfollow {follower} {followee}"),
             Action::Home(user) => write!(f, "home {user}"),
             Action::Posts(reader, user) => write!(f, "posts {reader} {user}"),
             Action::Next(user) => write!(f, "next {user}"),

@@ -1,23 +1,22 @@
-//! The application: it knows where every user lives, asks the shards for pages and merges what they
-//! send, and passes writes on.
+//! The application: it looks up each user's shard in its directory, reads pages by scatter-gather, and forwards writes.
 
 use std::rc::Rc;
 
 use kernel::{Aside, Cx, Span, Time};
 
+use super::checker;
 use super::fact::{Fact, Page};
 use super::few::SmallSet;
-use super::judge;
 use super::keys::Id;
 use super::message::{Body, Event, Message};
 use super::model::{Blog, Paging};
 use super::state::{PageRequest, Post, Reading, Scope, ShardNo, State, User, Write, WriteKind};
 use super::timeline::{self, Start};
 
-/// The most pages of one reading.
+/// The most pages that a reader can page through.
 pub const PAGES_MAX: usize = 12;
 
-/// What page is wanted.
+/// The parameters of a page request.
 struct PageQuery {
     scope: Scope,
     users: SmallSet,
@@ -35,7 +34,7 @@ impl Reading {
 
 impl Blog {
     /// A user begins to read.
-    pub(super) fn ask_first(
+    pub(super) fn request_first_page(
         &self,
         state: &mut State,
         reader: User,
@@ -51,11 +50,11 @@ impl Blog {
             Paging::Cursor => Start::Cursor(None),
             Paging::Offset => Start::Offset(0),
         };
-        self.ask(state, reader, PageQuery { scope, users, nth: 0, start, goes_on }, cx);
+        self.request_page(state, reader, PageQuery { scope, users, nth: 0, start, goes_on }, cx);
     }
 
     /// A user turns the page.
-    pub(super) fn ask_next(
+    pub(super) fn request_next_page(
         &self,
         state: &mut State,
         reader: User,
@@ -68,10 +67,16 @@ impl Blog {
             Paging::Offset => Start::Offset(reading.rows.len() as u32),
         };
         let (scope, users, nth) = (reading.scope, reading.users, reading.pages.len() as u8);
-        self.ask(state, reader, PageQuery { scope, users, nth, start, goes_on }, cx);
+        self.request_page(state, reader, PageQuery { scope, users, nth, start, goes_on }, cx);
     }
 
-    fn ask(&self, state: &mut State, reader: User, wanted: PageQuery, cx: &mut Cx<'_, Blog>) {
+    fn request_page(
+        &self,
+        state: &mut State,
+        reader: User,
+        wanted: PageQuery,
+        cx: &mut Cx<'_, Blog>,
+    ) {
         let PageQuery { scope, users, nth, start, goes_on } = wanted;
         state.asks += 1;
         let stood = state.standing().filter(|post| users.has(post.author));
@@ -94,9 +99,9 @@ impl Blog {
         if self.patience > Span::ZERO && !ask.waiting.is_empty() {
             cx.after(self.patience, Event::PageLate(reader, ask.number));
         }
-        let has_all = ask.waiting.is_empty();
+        let is_complete = ask.waiting.is_empty();
         state.account_mut(reader).ask = Some(ask);
-        if has_all {
+        if is_complete {
             self.finish_page(state, reader, cx);
         }
     }
@@ -143,16 +148,17 @@ impl Blog {
             ask.found.push(posts);
             self.fetch(state, &mut ask, reader, elsewhere, cx);
         }
-        let has_all = ask.waiting.is_empty();
+        let is_complete = ask.waiting.is_empty();
         state.account_mut(reader).ask = Some(ask);
-        if has_all {
+        if is_complete {
             cx.cancel(&Event::PageLate(reader, number));
             self.finish_page(state, reader, cx);
         }
     }
 
-    /// The application stops waiting for shards that do not answer, and says so on the page.
-    pub(super) fn page_late(
+    /// A page request has timed out. The page is returned without the shards that did not answer, and is marked as
+    /// partial.
+    pub(super) fn on_page_timeout(
         &self,
         state: &mut State,
         reader: User,
@@ -185,16 +191,16 @@ impl Blog {
             skipped: Vec::new(),
             took,
         };
-        judge::judge(self, state, &ask, &mut page);
+        checker::check_page(self, state, &ask, &mut page);
         cx.tell(Fact::Read(Rc::new(page)));
         let reading = state.account(reader).reading.as_ref();
         let wants_more = ask.goes_on && ask.nth + 1 < self.pages;
         if wants_more && reading.is_some_and(Reading::can_go_on) {
-            self.read_on_later(reader, cx);
+            self.schedule_next_page(reader, cx);
         }
     }
 
-    /// A user writes a post: one that is made up, or an entry of the loaded file.
+    /// A user writes a post: a generated one, or an entry of the loaded file.
     pub(super) fn write_post(
         &self,
         state: &mut State,
@@ -221,12 +227,12 @@ impl Blog {
         if self.patience > Span::ZERO {
             cx.after(self.patience, Event::WriteLate(user, number));
         }
-        self.pass_on(state, user, cx);
+        self.forward_write(state, user, cx);
     }
 
-    /// Passes a user's write on to their shard, or holds it back while they are moved.
-    pub(super) fn pass_on(&self, state: &mut State, user: User, cx: &mut Cx<'_, Blog>) {
-        let must_wait = self.holds_back(state, user);
+    /// Forwards a user's write to their shard, or holds it back while they are being moved.
+    pub(super) fn forward_write(&self, state: &mut State, user: User, cx: &mut Cx<'_, Blog>) {
+        let must_wait = self.must_hold_write(state, user);
         let account = state.account_mut(user);
         let Some(write) = &mut account.write else { return };
         write.is_held = must_wait;
@@ -242,8 +248,8 @@ impl Blog {
         self.send(Message::to_shard(home, body), cx);
     }
 
-    /// A shard has done a write.
-    pub(super) fn on_done(
+    /// A shard has acknowledged a write.
+    pub(super) fn on_write_ack(
         &self,
         state: &mut State,
         user: User,
@@ -258,8 +264,8 @@ impl Blog {
         }
     }
 
-    /// A shard has not done a write, because it does not serve the user any more.
-    pub(super) fn on_elsewhere(
+    /// A shard has rejected a write, because it no longer serves the user. The application retries.
+    pub(super) fn on_wrong_shard(
         &self,
         state: &mut State,
         user: User,
@@ -268,12 +274,12 @@ impl Blog {
     ) {
         let write = state.account(user).write.filter(|write| write.number == number);
         if write.is_some_and(|write| !write.is_held) {
-            self.pass_on(state, user, cx);
+            self.forward_write(state, user, cx);
         }
     }
 
     /// No acknowledgement has come in time: the author learns that the write may be done or not.
-    pub(super) fn write_late(
+    pub(super) fn on_write_timeout(
         &self,
         state: &mut State,
         user: User,

@@ -92,7 +92,8 @@ impl Lab for Blog {
         law != laws::PARTIAL || self.patience > kernel::Span::ZERO
     }
 
-    /// The clocks tick for ever. That matters only to simulated users, and to a clock that has to catch up.
+    /// The clocks tick for ever, so events never run out. But ticks matter only to simulated users, and to a clock that
+    /// has to catch up.
     fn is_over(&self, state: &State) -> bool {
         let is_idle = |account: &Account| account.write.is_none() && account.ask.is_none();
         let is_by_hand = self.writes_per_10_s == 0 && self.reads_per_10_s == 0;

@@ -1,10 +1,10 @@
-//! What a loaded file brought: whose posts, in which order.
+//! The users and posts of a loaded file.
 
 use std::rc::Rc;
 
 use super::state::User;
 
-/// Users and posts of a person's own.
+/// The users and posts of a loaded file.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Content {
     /// The users' names, in the order in which they first come.
@@ -16,7 +16,7 @@ pub struct Content {
 /// A post of the file.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// Whose.
+    /// Its author.
     pub author: User,
     /// What it says.
     pub text: Rc<str>,
@@ -25,18 +25,18 @@ pub struct Entry {
 }
 
 impl Content {
-    /// The post at a place of the file, from 1.
-    pub fn entry(&self, place: u16) -> Option<&Entry> {
-        self.posts.get(usize::from(place).checked_sub(1)?)
+    /// The post at a position in the file, counted from 1.
+    pub fn entry(&self, position: u16) -> Option<&Entry> {
+        self.posts.get(usize::from(position).checked_sub(1)?)
     }
 
-    /// What the post at a place says; empty where there is none.
-    pub fn text(&self, place: u16) -> &str {
-        self.entry(place).map_or("", |entry| &entry.text)
+    /// The text of the post at a position, or an empty string if there is none.
+    pub fn text(&self, position: u16) -> &str {
+        self.entry(position).map_or("", |entry| &entry.text)
     }
 
-    /// Who wrote the post at a place.
-    pub fn author(&self, place: u16) -> Option<User> {
-        self.entry(place).map(|entry| entry.author)
+    /// The author of the post at a position.
+    pub fn author(&self, position: u16) -> Option<User> {
+        self.entry(position).map(|entry| entry.author)
     }
 }

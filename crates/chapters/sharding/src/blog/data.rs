@@ -35,7 +35,7 @@ fn read(name: &str, text: &Text, choice: &Choice) -> Outcome {
         let said = text.notes().chain(["JSON lines"]).collect::<Vec<_>>().join(", ");
         return Outcome { data, said, preview: None };
     };
-    let data = table.check().map_err(|doubt| doubt.to_string()).and(data);
+    let data = table.check().map_err(|error| error.to_string()).and(data);
     Outcome {
         data,
         said: [&table.said(), ". ", &table.tally()].concat(),

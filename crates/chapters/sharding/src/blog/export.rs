@@ -1,5 +1,5 @@
-//! Writes what the shards hold: an object of JSON a line, or rows of CSV. Ids are texts, for a number
-//! of JavaScript has 53 bits. What is written can be loaded again.
+//! Exports the posts on the shards as JSON lines or CSV. Ids are strings, because a JavaScript number has only 53 bits.
+//! An export can be loaded again.
 
 use std::fmt::Write;
 
@@ -27,7 +27,7 @@ pub fn json_lines(blog: &Blog, state: &State, only: Option<ShardNo>) -> String {
         let (user, says) = (blog.user_name(post.author), blog.text(post.number, post.entry));
         let (user, says) = (Display::new(user), Display::new(says));
         let id = post.id;
-        // A string takes whatever is written to it.
+        // Writing to a `String` cannot fail.
         let _ = write!(text, "{{\"shard\":{shard},\"id\":\"{id}\",\"user\":{user},\"text\":{says}");
         if let Some(at) = blog.written_at(&post) {
             let _ = write!(text, ",\"at\":{}", Display::new(at));

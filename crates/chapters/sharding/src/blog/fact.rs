@@ -1,4 +1,4 @@
-//! What there is to tell about a step.
+//! What happened in a step.
 
 use std::rc::Rc;
 
@@ -9,7 +9,7 @@ use super::keys::Id;
 use super::state::{Post, Scope, ShardNo, User};
 use super::timeline::Start;
 
-/// What there is to tell about a step.
+/// What happened in a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
     /// A user writes a post: its number.
@@ -18,7 +18,7 @@ pub enum Fact {
     Deletes(User, Id),
     /// A shard has stored a post.
     Stored {
-        /// Which.
+        /// The shard.
         shard: ShardNo,
         /// The post.
         post: Post,
@@ -29,13 +29,13 @@ pub enum Fact {
     },
     /// A shard has deleted a post.
     Deleted(ShardNo, Post),
-    /// A shard keeps so many posts of a user and no more: this one is in the archive now.
+    /// A shard has archived this post, because the user has more posts than a shard keeps.
     Archived(ShardNo, Post),
-    /// A shard has no id for a post now, and lets it wait.
+    /// A shard cannot make an id yet, and queues the post.
     NoIdYet(ShardNo, User),
-    /// A shard has no id for a post any more.
+    /// A shard cannot make an id, because the timestamp has run out.
     NoIdEver(ShardNo, User),
-    /// The write that a shard did is known to its author; of a post, its id.
+    /// A write was acknowledged to its author. For a new post, this has its id.
     Acknowledged(User, Option<Id>),
     /// No shard has acknowledged a user's write in time.
     WriteLate(User),
@@ -47,9 +47,9 @@ pub enum Fact {
     Followed(User, User),
     /// The first has unfollowed the second.
     Unfollowed(User, User),
-    /// A user asks for a page, of so many shards.
+    /// A user requests a page.
     Asked {
-        /// Who.
+        /// The user.
         reader: User,
         /// Whose posts.
         scope: Scope,
@@ -62,27 +62,27 @@ pub enum Fact {
     Read(Rc<Page>),
     /// A shard has joined.
     Joined {
-        /// Which.
+        /// The shard.
         shard: ShardNo,
         /// How many users move to it.
         movers: u8,
-        /// Of how many.
+        /// The number of all users.
         users: u8,
     },
     /// A shard leaves; its users move.
     Leaves {
-        /// Which.
+        /// The shard.
         shard: ShardNo,
         /// How many users move away from it.
         movers: u8,
-        /// Of how many.
+        /// The number of all users.
         users: u8,
     },
     /// A shard has left.
     Left(ShardNo),
     /// A user's posts are copied from shard to shard.
     Copied {
-        /// Whose.
+        /// The author.
         user: User,
         /// From where.
         from: ShardNo,
@@ -95,14 +95,14 @@ pub enum Fact {
     Lost {
         /// By which shard.
         shard: ShardNo,
-        /// The post that is there.
+        /// The post that already has the id.
         kept: Post,
-        /// The post that is not.
+        /// The post that was dropped.
         lost: Post,
     },
     /// A user has a new shard.
     Moved {
-        /// Who.
+        /// The user.
         user: User,
         /// From where.
         from: ShardNo,
@@ -124,7 +124,7 @@ pub struct Page {
     pub reader: User,
     /// Whose posts.
     pub scope: Scope,
-    /// Which page of the reading, from 0.
+    /// The index of the page, from 0.
     pub nth: u8,
     /// Where it begins.
     pub start: Start,
@@ -136,11 +136,11 @@ pub struct Page {
     pub rows: Vec<Post>,
     /// How many rows the shards have sent for it.
     pub sent: u16,
-    /// Posts that stood when it was asked for and stand still, belong on it, and are not there.
+    /// Posts that belong on the page but are not on it. They existed when it was requested, and still exist.
     pub missing: Vec<Post>,
-    /// Rows that an earlier page of the reading had.
+    /// Rows that were already on an earlier page.
     pub repeated: Vec<Post>,
-    /// Posts that stood when the reading began and stand still, and that its pages have gone past.
+    /// Posts that paging has skipped. They existed when the first page was requested, and still exist.
     pub skipped: Vec<Post>,
     /// How long it took; zero in a search.
     pub took: Span,

@@ -15,19 +15,19 @@ impl SmallSet {
         self.0 & bit(number) != 0
     }
 
-    /// The same, and a number.
+    /// The set with a number added.
     #[must_use]
     pub fn with(self, number: u8) -> SmallSet {
         SmallSet(self.0 | bit(number))
     }
 
-    /// The same, without a number.
+    /// The set with a number removed.
     #[must_use]
     pub fn without(self, number: u8) -> SmallSet {
         SmallSet(self.0 & !bit(number))
     }
 
-    /// What is in either.
+    /// The union of two sets.
     #[must_use]
     pub fn or(self, other: SmallSet) -> SmallSet {
         SmallSet(self.0 | other.0)

@@ -1,4 +1,4 @@
-//! What is published of keys and of pages, judged by search under every setting.
+//! Published claims about ids and pagination, checked by a search under every setting.
 
 use kernel::{Budget, Purse};
 
@@ -43,7 +43,7 @@ pub(super) const GRIDS: &[Grid] = &[
                         auto_increment_offset",
                 url: "https://dev.mysql.com/doc/refman/8.4/en/replication-options-source.html",
             },
-            // One shard that counts by ones is in strides of one; who joins has another stride.
+            // Auto-increment on a single shard is a stride of one. A shard that joins has another stride.
             holds: |knobs| {
                 let is_stride = knob(knobs, "keys") == 2 || knob(knobs, "shards") == 1;
                 let is_joined = knob(knobs, "joins-after") > 0;
@@ -74,7 +74,7 @@ pub(super) const GRIDS: &[Grid] = &[
     },
 ];
 
-/// What a search may spend, and nothing else.
+/// The budgets of a search. All others are zero.
 const fn spending(spend: &[(Budget, u8)]) -> Purse {
     let mut purse: Purse = [0; Budget::KINDS];
     let mut at = 0;

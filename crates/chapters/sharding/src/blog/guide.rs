@@ -1,7 +1,7 @@
 //! Story, things to try, and challenges.
 
 use super::laws::{
-    COMPLETE, IDS_ARE_UNIQUE, IDS_GO_UP, IN_TIME, NEWEST_FIRST, NO_REPEAT, NO_SKIP, PARTIAL,
+    COMPLETE, IDS_ARE_UNIQUE, IDS_INCREASE, IN_TIME, NEWEST_FIRST, NO_REPEAT, NO_SKIP, PARTIAL,
 };
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
@@ -170,7 +170,7 @@ const CHALLENGES: &[Challenge] = &[
               that his new post gets a greater id than his old ones.",
         task: Task {
             from: "skew",
-            goals: &[Goal::Keep(IDS_GO_UP)],
+            goals: &[Goal::Keep(IDS_INCREASE)],
             may: &["paging=", "moving=", "floor="],
             moves: 1,
             steps: 50,
@@ -179,7 +179,7 @@ const CHALLENGES: &[Challenge] = &[
             ask: "Bob’s new shard has a clock that is behind. Can his next post sort below his \
                   older posts?",
             scene: "skew",
-            yes: Goal::Break(IDS_GO_UP),
+            yes: Goal::Break(IDS_INCREASE),
         }),
         hint: "The new shard has to know how far Bob’s ids have come.",
         why: "Bob’s last id moves along with his posts. The new shard makes only greater ids, \
@@ -249,7 +249,7 @@ pub(super) const PLAY: Play = Play {
     knob: "keys",
     tested_by: &[
         (IDS_ARE_UNIQUE, &[Seen("A second post is stored")]),
-        (IDS_GO_UP, &[Seen("A user writes a second post")]),
+        (IDS_INCREASE, &[Seen("A user writes a second post")]),
         (COMPLETE, &[Seen("A page from several shards is complete"), Seen(PARTIAL)]),
         (NEWEST_FIRST, &[Counted("pages", 1)]),
         (IN_TIME, &[Seen("A second post is stored")]),

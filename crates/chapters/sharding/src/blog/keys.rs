@@ -1,8 +1,7 @@
 //! How a shard makes the id of a post.
 //!
-//! Three schemes, on the same posts: Snowflake ids by the rule and the layout of the lab on them, a
-//! column that counts up by itself on every shard, and one that counts in strides so that shards
-//! stay out of each other's way, until there is one more.
+//! There are three schemes: Snowflake ids, by the same rule as in the Snowflake lab; an auto-increment column on every
+//! shard; and a counter with a stride, which keeps the shards' ids apart until another shard joins.
 
 use ids::layout::{Layout, Parts};
 use ids::rule::{self, Answer, Bounds, Last, Policy};
@@ -41,13 +40,13 @@ pub struct Worker {
 /// Why there is no id now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum NoId {
-    /// The clock is behind the last id, or the sequence of its tick is exhausted: later there is.
+    /// The clock is behind the last id, or the sequence of its tick is exhausted. A later attempt can succeed.
     Later,
     /// The timestamp has no bits left.
     Spent,
 }
 
-/// The layout of the blog's ids: ticks since the blog began, a worker a shard, a sequence.
+/// The layout of the blog's ids: ticks since the blog began, the shard's number as worker id, and a sequence.
 pub fn layout() -> Layout {
     Layout::own(BITS, 0, 1).expect("the fields fit into 63 bits")
 }
@@ -58,11 +57,10 @@ fn bounds() -> Bounds {
 }
 
 impl Scheme {
-    /// The next id of a shard of this number, whose clock says `now`; ids may run so many ticks
-    /// ahead of it.
+    /// The next id of a shard whose clock reads `now`. Ids may be up to `ahead` ticks ahead of the clock.
     ///
     /// # Errors
-    /// [`NoId`], where the rule of Snowflake ids has none now.
+    /// [`NoId`], if no Snowflake id is available now.
     pub fn next(self, worker: &mut Worker, shard: u8, now: u64, ahead: u64) -> Result<Id, NoId> {
         match self {
             Scheme::Snowflake => {
@@ -94,13 +92,12 @@ impl Scheme {
         }
     }
 
-    /// Lets a shard of this number make no id below or at `floor` any more: what a user's new shard
-    /// does with the last id that the old one gave.
+    /// Ensures that a shard makes only ids above `floor` from now on. A user's new shard calls this with the user's
+    /// last id from the old shard.
     ///
-    /// With Snowflake ids the whole tick counts as used up. It is not enough to take its next
-    /// sequence: the worker stands above the sequence in an id, so of two ids of one tick the one of
-    /// the smaller worker is the smaller, whatever its sequence. A counter is raised as MySQL raises
-    /// `AUTO_INCREMENT` when a larger id is inserted.
+    /// With Snowflake ids the whole tick counts as used up. The next sequence number is not enough, because the worker
+    /// id is in higher bits than the sequence: within a tick, the smaller worker id always makes the smaller id. A
+    /// counter is raised as MySQL raises `AUTO_INCREMENT` when a larger id is inserted.
     pub fn raise(self, worker: &mut Worker, shard: u8, floor: Id) {
         match self {
             Scheme::Snowflake => {

@@ -10,7 +10,7 @@ use super::model::{Blog, Moving, Paging};
 use super::placing::Placing;
 use super::state::USERS_MAX;
 
-/// The names of users who are made up.
+/// The names of the generated users.
 const NAMES: [&str; 12] =
     ["Ada", "Bob", "Cleo", "Dan", "Lea", "Finn", "Eve", "Grace", "Hugo", "Ines", "Jan", "Kim"];
 
@@ -81,7 +81,7 @@ pub(super) fn knob(values: &[i64], key: &str) -> i64 {
 }
 
 impl Blog {
-    /// From the values of [`KNOBS`], in its order, and what a loaded file brought.
+    /// Builds the model from the values of [`KNOBS`], in its order, and the contents of a loaded file.
     ///
     /// # Errors
     /// When there are too few or too many values, or the ring cannot be made.

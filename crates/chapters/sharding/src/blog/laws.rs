@@ -7,26 +7,26 @@ use super::fact::{Fact, Page};
 use super::model::Blog;
 use super::state::{Post, State};
 
-/// The sentence of the law of ids.
+/// Ids are unique across all shards.
 pub const IDS_ARE_UNIQUE: &str = "No two posts have the same id";
-/// The sentence of the law of one user's ids.
-pub const IDS_GO_UP: &str = "Each new post of a user has a greater id";
-/// The sentence of the law of pages.
+/// The ids of one user increase, also across a move.
+pub const IDS_INCREASE: &str = "Each new post of a user has a greater id";
+/// A page is complete, or is marked as partial.
 pub const COMPLETE: &str = "No page lacks a post without saying so";
-/// The sentence of the law of rows.
+/// A page is sorted and has no duplicates.
 pub const NEWEST_FIRST: &str = "Each page shows its posts once, greatest id first";
-/// The sentence of the law of time.
+/// The order of ids differs from the order in time by no more than clock skew and borrowed ticks allow.
 pub const IN_TIME: &str = "No post is out of order by more than clocks allow";
-/// The sentence of the law of repeated rows.
+/// No row of an earlier page is repeated.
 pub const NO_REPEAT: &str = "Paging shows no post twice";
-/// The sentence of the law of skipped rows.
+/// No post falls between two pages.
 pub const NO_SKIP: &str = "Paging skips no post";
 
 pub(super) const PARTIAL: &str = "A page says that a shard’s posts are missing";
 
 pub(super) const LAWS: &[Law<Blog>] = &[
     Law::always_told(IDS_ARE_UNIQUE, ids_are_unique),
-    Law::always_told(IDS_GO_UP, ids_go_up),
+    Law::always_told(IDS_INCREASE, ids_increase),
     Law::always_told(COMPLETE, complete),
     Law::always_told(NEWEST_FIRST, newest_first),
     Law::always_told(IN_TIME, in_time),
@@ -73,8 +73,8 @@ fn seen(is_seen: bool) -> Holds {
 fn ids_are_unique(blog: &Blog, state: &State, facts: &[Fact]) -> Holds {
     for fact in facts {
         let Fact::Stored { post, .. } = fact else { continue };
-        let is_double = |other: &&Post| other.id == post.id && other.number != post.number;
-        if let Some(other) = state.standing().find(is_double) {
+        let is_duplicate = |other: &&Post| other.id == post.id && other.number != post.number;
+        if let Some(other) = state.standing().find(is_duplicate) {
             let (one, two) = (blog.user_name(other.author), blog.user_name(post.author));
             return Err(format!(
                 "a post of {one} and a post of {two} both have the id {}",
@@ -86,7 +86,7 @@ fn ids_are_unique(blog: &Blog, state: &State, facts: &[Fact]) -> Holds {
     Ok(())
 }
 
-fn ids_go_up(blog: &Blog, _: &State, facts: &[Fact]) -> Holds {
+fn ids_increase(blog: &Blog, _: &State, facts: &[Fact]) -> Holds {
     for fact in facts {
         if let Fact::Stored { post, after: Some(after), .. } = fact
             && *after >= post.id
@@ -102,12 +102,12 @@ fn ids_go_up(blog: &Blog, _: &State, facts: &[Fact]) -> Holds {
 
 fn complete(blog: &Blog, _: &State, facts: &[Fact]) -> Holds {
     match pages(facts).find_map(|page| Some((page, page.missing.first()?))) {
-        Some((page, post)) => Err(lacks(blog, page, post, "lacks").into()),
+        Some((page, post)) => Err(describe_violation(blog, page, post, "lacks").into()),
         None => Ok(()),
     }
 }
 
-fn lacks(blog: &Blog, page: &Page, post: &Post, verb: &str) -> String {
+fn describe_violation(blog: &Blog, page: &Page, post: &Post, verb: &str) -> String {
     let (reader, author) = (blog.user_name(page.reader), blog.user_name(post.author));
     format!("page {} of {reader} {verb} post {} of {author}", page.nth + 1, post.id)
 }
@@ -123,9 +123,9 @@ fn newest_first(_: &Blog, _: &State, facts: &[Fact]) -> Holds {
         }
         for (place, row) in page.rows.iter().enumerate() {
             let mut below = page.rows[place + 1..].iter();
-            if let Some(double) = below.find(|other| other.number == row.number) {
+            if let Some(duplicate) = below.find(|other| other.number == row.number) {
                 let why =
-                    format!("the same post is on the page as {} and as {}", row.id, double.id);
+                    format!("the same post is on the page as {} and as {}", row.id, duplicate.id);
                 return Err(why.into());
             }
         }
@@ -153,14 +153,14 @@ fn in_time(blog: &Blog, _: &State, facts: &[Fact]) -> Holds {
 
 fn no_repeat(blog: &Blog, _: &State, facts: &[Fact]) -> Holds {
     match pages(facts).find_map(|page| Some((page, page.repeated.first()?))) {
-        Some((page, post)) => Err(lacks(blog, page, post, "repeats").into()),
+        Some((page, post)) => Err(describe_violation(blog, page, post, "repeats").into()),
         None => Ok(()),
     }
 }
 
 fn no_skip(blog: &Blog, _: &State, facts: &[Fact]) -> Holds {
     match pages(facts).find_map(|page| Some((page, page.skipped.first()?))) {
-        Some((page, post)) => Err(lacks(blog, page, post, "skips").into()),
+        Some((page, post)) => Err(describe_violation(blog, page, post, "skips").into()),
         None => Ok(()),
     }
 }

@@ -1,11 +1,11 @@
-//! What happens by itself: timers, and messages between the application and the shards.
+//! Events: timers, and messages between the application and the shards.
 
 use super::few::SmallSet;
 use super::keys::Id;
 use super::state::{APP, Post, ShardNo, User};
 use super::timeline::Start;
 
-/// What happens by itself.
+/// A scheduled event.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Event {
     /// Every clock goes on by a tick.
@@ -18,11 +18,11 @@ pub enum Event {
     ReadOn(User),
     /// A shard joins.
     Join,
-    /// A page has taken too long: this user's, of this number.
+    /// The timeout of this user's page request with this number.
     PageLate(User, u32),
-    /// A write has taken too long: this user's, of this number.
+    /// The timeout of this user's write with this number.
     WriteLate(User, u32),
-    /// A user's move of this epoch has taken too long.
+    /// The timeout of this user's move with this epoch.
     MoveLate(User, u8),
     /// A message arrives.
     Arrive(Message),
@@ -35,18 +35,18 @@ pub struct Message {
     pub from: u8,
     /// The receiver's node.
     pub to: u8,
-    /// What it says.
+    /// The payload.
     pub body: Body,
 }
 
-/// What a message says.
+/// The payload of a message. Each variant's description begins with the sender.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Body {
-    /// Application: the newest posts of these users, from there on, at most so many.
+    /// Application: requests the newest posts of these users.
     Fetch {
         /// The reader.
         reader: User,
-        /// The number of the page.
+        /// The number of the page request.
         ask: u32,
         /// Whose posts.
         users: SmallSet,
@@ -59,61 +59,61 @@ pub enum Body {
     Rows {
         /// The reader.
         reader: User,
-        /// The number of the page.
+        /// The number of the page request.
         ask: u32,
-        /// For whom was asked.
+        /// The users whose posts were requested.
         users: SmallSet,
-        /// Whom of them it does not serve: ask elsewhere.
+        /// Those of them whom the shard does not serve. The application has to ask again.
         elsewhere: SmallSet,
         /// The rows, newest first.
         posts: Vec<Post>,
     },
     /// Application: store a post.
     Put {
-        /// Whose.
+        /// The author.
         user: User,
         /// The number of the write and of the post.
         write: u32,
-        /// What it says; see [`Post::entry`].
+        /// Its text; see [`Post::entry`].
         entry: u16,
     },
     /// Application: delete a post.
     Delete {
-        /// Whose.
+        /// The author.
         user: User,
         /// The number of the write.
         write: u32,
         /// The id of the post.
         id: Id,
     },
-    /// Shard: the write is done; of a post, its id.
+    /// Shard: acknowledges a write.
     Done {
-        /// Whose.
+        /// The author.
         user: User,
         /// The number of the write.
         write: u32,
         /// The id of the new post.
         id: Option<Id>,
     },
-    /// Shard: the write was not done, for it does not serve this user.
+    /// Shard: rejects a write, because it does not serve this user.
     Elsewhere {
-        /// Whose.
+        /// The author.
         user: User,
         /// The number of the write.
         write: u32,
     },
     /// Application: hand a user over.
     Hand {
-        /// Whom.
+        /// The user.
         user: User,
         /// The number of the move.
         epoch: u8,
         /// To which shard.
         to: ShardNo,
     },
-    /// Shard to shard: all that there is of a user.
+    /// Shard to shard: all data of a user.
     Copy {
-        /// Of whom.
+        /// The user.
         user: User,
         /// The number of the move.
         epoch: u8,
@@ -121,19 +121,19 @@ pub enum Body {
         posts: Vec<Post>,
         /// The greatest id that they were ever given.
         top: Option<Id>,
-        /// The number of the last write of theirs that was done.
+        /// The number of their last applied write.
         written: u32,
     },
-    /// Shard: the user is here.
+    /// Shard: acknowledges the copy, and now serves the user.
     Here {
-        /// Who.
+        /// The user.
         user: User,
         /// The number of the move.
         epoch: u8,
     },
-    /// Application: the user is elsewhere now; forget them.
+    /// Application: the user has moved, so delete the old copy.
     Forget {
-        /// Whom.
+        /// The user.
         user: User,
         /// The number of the move.
         epoch: u8,
@@ -154,7 +154,7 @@ impl Message {
     /// The key of its delay: no other message of the run has it, so the same message takes as long
     /// whatever else is sent.
     pub fn key(&self) -> u64 {
-        let (kind, number, who) = match &self.body {
+        let (kind, number, user) = match &self.body {
             Body::Fetch { ask, users, .. } => (0, *ask, users.iter().next().unwrap_or(0)),
             Body::Rows { ask, users, .. } => (1, *ask, users.iter().next().unwrap_or(0)),
             Body::Put { write, user, .. } => (2, *write, *user),
@@ -167,6 +167,6 @@ impl Message {
             Body::Forget { user, epoch } => (9, u32::from(*epoch), *user),
         };
         let ends = u64::from(self.from) << 4 | u64::from(self.to);
-        u64::from(number) << 24 | ends << 16 | kind << 8 | u64::from(who)
+        u64::from(number) << 24 | ends << 16 | kind << 8 | u64::from(user)
     }
 }

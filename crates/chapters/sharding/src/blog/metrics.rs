@@ -1,4 +1,4 @@
-//! Numbers folded over facts.
+//! What many runs of the lab measure.
 
 use kernel::{Fold, Metric};
 
@@ -79,7 +79,7 @@ fn page(fact: &Fact) -> Option<&Page> {
     }
 }
 
-/// How many of something a page has; none where the fact is no page.
+/// Counts something on a page. Zero if the fact is not about a page.
 fn count(fact: &Fact, of: fn(&Page) -> usize) -> u64 {
     page(fact).map_or(0, of) as u64
 }

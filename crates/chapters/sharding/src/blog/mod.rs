@@ -1,17 +1,16 @@
 //! A sharded blog: users, posts, and timelines that are merged by id alone.
 //!
-//! Posts live on the shard of their author, which consistent hashing chooses. Every shard makes ids
-//! by itself, by the rule of Snowflake ids, so nobody numbers all posts; and yet a timeline of
-//! several shards is in order, because the ids begin with the time.
+//! Posts are stored on the shard of their author, which consistent hashing chooses. Every shard makes its own Snowflake
+//! ids, so there is no central counter. A timeline from several shards is still in order, because the ids begin with
+//! the time.
 //!
 //! **Parts**: users, who write and read; the application, which knows on which shard every user is,
 //! asks the shards and merges what they send; shards with clocks of their own; and a person, who adds,
 //! removes and crashes shards, and reads and writes as any user.
 //!
-//! **What can go wrong**: see the knobs that break a law each: ids that are counted on every shard
-//! collide; pages by offset repeat and skip rows; a directory that is switched before the posts are
-//! copied makes timelines with holes; and without the last id as a floor, a user who moves to a
-//! shard whose clock is behind writes into their own past.
+//! **What can go wrong**: auto-increment ids of different shards collide; offset pagination repeats and skips rows;
+//! timelines lack posts if the directory is switched before the posts are copied; and without the last id as a floor, a
+//! user who moves to a shard whose clock is behind gets smaller ids than before.
 //!
 //! Read [`keys`] (how ids are made), [`timeline`] (merging and paging), [`state`], then what the
 //! application, the shards and a move do, then the laws.
@@ -19,6 +18,7 @@
 pub mod action;
 mod app;
 mod card;
+mod checker;
 pub mod content;
 mod coverage;
 mod data;
@@ -29,7 +29,6 @@ mod formulas;
 mod grids;
 mod guide;
 mod inspect;
-mod judge;
 pub mod keys;
 mod knobs;
 mod laws;
@@ -38,11 +37,11 @@ mod lesson_tests;
 pub mod message;
 mod metrics;
 pub mod model;
-mod moving;
 pub mod placing;
 pub mod post_file;
 mod presets;
 mod questions;
+mod resharding;
 mod shard;
 pub mod state;
 mod steps;

@@ -37,21 +37,21 @@ pub const CRASHES: Budget = Budget(Budget::FIRST + 4);
 pub const TICKS: Budget = Budget(Budget::FIRST + 5);
 
 /// How long a message travels.
-const WIRE: u8 = 0;
+const LATENCY: u8 = 0;
 /// When a simulated user posts next, and whether.
 const NEXT_POST: u8 = 1;
-/// Who posts, or deletes.
-const WHO_POSTS: u8 = 2;
-/// Whether it is a post or the end of one.
+/// Which user writes.
+const WHICH_AUTHOR: u8 = 2;
+/// Whether a write is a new post or a deletion.
 const POST_OR_DELETE: u8 = 3;
 /// When a simulated user reads next, and whether.
 const NEXT_READ: u8 = 4;
 /// The reader.
-const WHO_READS: u8 = 5;
+const WHICH_READER: u8 = 5;
 /// How long a simulated user reads a page.
-const THINKING: u8 = 6;
+const THINK_TIME: u8 = 6;
 /// Whether the clocks go on.
-const GOES_ON: u8 = 7;
+const HAS_NEXT_TICK: u8 = 7;
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -88,15 +88,15 @@ pub struct Blog {
     pub reads_per_10_s: u32,
     /// When a shard joins by itself, in a run; zero for never.
     pub joins_after: Span,
-    /// How long a message is on its way.
+    /// The network latency of a message.
     pub travel: Delay,
-    /// How long the application waits for shards; zero for ever.
+    /// The application's timeout for shards. Zero means no timeout.
     pub patience: Span,
     /// How long a tick is.
     pub tick: Span,
-    /// Where users live, by who is a member.
+    /// The shard of each user, for each set of members.
     pub placing: Rc<Placing>,
-    /// What the loaded file brought.
+    /// The contents of the loaded file.
     pub content: Option<Rc<Content>>,
 }
 
@@ -113,8 +113,8 @@ kernel::choices! {
 kernel::choices! {
     /// How users are moved.
     pub enum Moving {
-        /// Their posts are copied first; then the directory is switched, one user at a time. Until then
-        /// the old shard answers who reads, and who writes waits.
+        /// Their posts are copied first. Then the directory is switched, one user at a time. Until then the old shard
+        /// serves reads, and writes wait.
         CopyFirst = "copy-first",
         /// The directory is switched first, and the posts are copied after it.
         SwitchFirst = "switch-first",
@@ -131,7 +131,7 @@ impl Blog {
         u64::from(self.skew) + 1
     }
 
-    /// By how many ticks a row may stand above one that was stored later than it.
+    /// By how many ticks a row may be older than a row below it.
     pub fn disorder(&self) -> u64 {
         u64::from(self.skew) + self.ahead()
     }
@@ -150,7 +150,7 @@ impl Blog {
     pub fn text(&self, number: u32, entry: u16) -> &str {
         match &self.content {
             Some(content) if entry > 0 => content.text(entry),
-            _ => words::made_up(number),
+            _ => words::sample_text(number),
         }
     }
 
@@ -169,13 +169,13 @@ impl Blog {
 
     /// Sends a message.
     pub(super) fn send(&self, message: Message, cx: &mut Cx<'_, Blog>) {
-        let wait = cx.delay(Draw::nth(WIRE, message.key(), 0), self.travel);
+        let wait = cx.delay(Draw::nth(LATENCY, message.key(), 0), self.travel);
         cx.after(wait, Event::Arrive(message));
     }
 
-    /// Sends a message unless the same is on its way: for what is asked for again and again.
+    /// Sends a message unless an equal one is in flight. This is for messages that are retried.
     pub(super) fn send_once(&self, message: Message, cx: &mut Cx<'_, Blog>) {
-        let wait = cx.delay(Draw::nth(WIRE, message.key(), 0), self.travel);
+        let wait = cx.delay(Draw::nth(LATENCY, message.key(), 0), self.travel);
         cx.after_once(wait, Event::Arrive(message));
     }
 
@@ -222,7 +222,7 @@ impl Blog {
             state.writes += 1;
             state.entries = entry;
             let (home, number) = (state.account(user).home, state.writes);
-            // At the beginning every clock has an id for each.
+            // This cannot fail, because each initial post has a tick of its own.
             let _ = self.store(&mut state, home, (user, number, entry));
         }
         state
@@ -240,12 +240,12 @@ impl Blog {
         let is_over = match &self.content {
             Some(content) => !self.post_entry(content, state, cx),
             None => {
-                let who = cx.choose(Draw::next(WHO_POSTS), u32::from(self.users)) as User;
+                let user = cx.choose(Draw::next(WHICH_AUTHOR), u32::from(self.users)) as User;
                 let deletes = cx.chance(Draw::next(POST_OR_DELETE), self.deletes_percent, 100);
-                let newest = state.account(who).standing.first().map(|post| post.number);
+                let newest = state.account(user).standing.first().map(|post| post.number);
                 let action = match newest {
                     Some(number) if deletes => Action::Delete(number),
-                    _ => Action::Post(who),
+                    _ => Action::Post(user),
                 };
                 if self.accepts(state, &action) {
                     self.on_action(state, action, cx);
@@ -259,8 +259,8 @@ impl Blog {
         }
     }
 
-    /// Posts what comes next in the loaded file, where its author is not busy. False when there is
-    /// nothing more.
+    /// Posts the next entry of the loaded file, unless its author has a write in flight. Returns false at the end of
+    /// the file.
     fn post_entry(&self, content: &Content, state: &mut State, cx: &mut Cx<'_, Blog>) -> bool {
         let Some(author) = content.author(state.entries + 1) else { return false };
         if self.accepts(state, &Action::Post(author)) {
@@ -274,29 +274,29 @@ impl Blog {
         if !cx.fault(PAGES, Draw::next(NEXT_READ), 1, 1) {
             return;
         }
-        let who = cx.choose(Draw::next(WHO_READS), u32::from(self.users)) as User;
-        if self.accepts(state, &Action::Home(who)) {
-            self.ask_first(state, who, Scope::Home, true, cx);
+        let user = cx.choose(Draw::next(WHICH_READER), u32::from(self.users)) as User;
+        if self.accepts(state, &Action::Home(user)) {
+            self.request_first_page(state, user, Scope::Home, true, cx);
         }
         let gap = cx.delay(Draw::next(NEXT_READ), self.gap(self.reads_per_10_s));
         cx.after(gap, Event::Read);
     }
 
-    /// Books the next page of a simulated reader.
-    pub(super) fn read_on_later(&self, reader: User, cx: &mut Cx<'_, Blog>) {
-        let thinks = Delay::Between(Span::millis(600), Span::millis(1_400));
-        let wait = cx.delay(Draw::next(THINKING), thinks);
+    /// Schedules the next page of a simulated reader.
+    pub(super) fn schedule_next_page(&self, reader: User, cx: &mut Cx<'_, Blog>) {
+        let think_time = Delay::Between(Span::millis(600), Span::millis(1_400));
+        let wait = cx.delay(Draw::next(THINK_TIME), think_time);
         cx.after(wait, Event::ReadOn(reader));
     }
 
     fn on_tick(&self, state: &mut State, cx: &mut Cx<'_, Blog>) {
-        if !cx.fault(TICKS, Draw::next(GOES_ON), 1, 1) {
+        if !cx.fault(TICKS, Draw::next(HAS_NEXT_TICK), 1, 1) {
             return;
         }
         state.ticks += 1;
         cx.after(self.tick, Event::Tick);
         for shard in state.shard_numbers() {
-            self.try_again(state, shard, cx);
+            self.retry_waiting_posts(state, shard, cx);
         }
     }
 }
@@ -324,17 +324,17 @@ impl Model for Blog {
     }
 
     fn start(&self) -> (State, Vec<(Span, Event)>) {
-        let mut booked = vec![(self.tick, Event::Tick)];
+        let mut scheduled = vec![(self.tick, Event::Tick)];
         if self.reads_per_10_s > 0 {
-            booked.push((Span::millis(100), Event::Read));
+            scheduled.push((Span::millis(100), Event::Read));
         }
         if self.writes_per_10_s > 0 {
-            booked.push((Span::millis(300), Event::Post));
+            scheduled.push((Span::millis(300), Event::Post));
         }
         if self.joins_after > Span::ZERO {
-            booked.push((self.joins_after, Event::Join));
+            scheduled.push((self.joins_after, Event::Join));
         }
-        (self.first_state(), booked)
+        (self.first_state(), scheduled)
     }
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Blog>) {
@@ -344,7 +344,7 @@ impl Model for Blog {
             Event::Read => self.on_read(state, cx),
             Event::ReadOn(reader) => {
                 if self.accepts(state, &Action::Next(reader)) {
-                    self.ask_next(state, reader, true, cx);
+                    self.request_next_page(state, reader, true, cx);
                 }
             }
             Event::Join => {
@@ -352,10 +352,10 @@ impl Model for Blog {
                     self.add_shard(state, cx);
                 }
             }
-            Event::PageLate(reader, ask) => self.page_late(state, reader, ask, cx),
-            Event::WriteLate(user, write) => self.write_late(state, user, write, cx),
-            Event::MoveLate(user, epoch) => self.move_late(state, user, epoch, cx),
-            Event::Arrive(message) => self.arrive(state, message, cx),
+            Event::PageLate(reader, ask) => self.on_page_timeout(state, reader, ask, cx),
+            Event::WriteLate(user, write) => self.on_write_timeout(state, user, write, cx),
+            Event::MoveLate(user, epoch) => self.on_move_timeout(state, user, epoch, cx),
+            Event::Arrive(message) => self.on_message(state, message, cx),
         }
     }
 
@@ -368,7 +368,7 @@ impl Model for Blog {
     }
 
     fn accepts(&self, state: &State, action: &Action) -> bool {
-        self.can(state, action)
+        self.is_enabled(state, action)
     }
 
     fn price(&self, action: &Action) -> Option<Budget> {

@@ -1,4 +1,4 @@
-//! Where users live: the ring of the lab on consistent hashing, asked by the name of the user.
+//! Assigns users to shards by consistent hashing of their names.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -10,7 +10,7 @@ use placements::members::{Members, PlacementError, Shard};
 use placements::placement::Placement;
 use placements::ring::Ring;
 
-/// Where users live, for every set of shards that was asked for.
+/// The shard of each user, cached for each set of shards.
 #[derive(Debug)]
 pub struct Placing {
     names: Vec<Rc<str>>,
@@ -19,10 +19,10 @@ pub struct Placing {
 }
 
 impl Placing {
-    /// Users of these names, on shards that stand at so many points of the ring each.
+    /// Places users of these names on a ring with `virtual_nodes` points per shard.
     ///
     /// # Errors
-    /// What the ring has against that.
+    /// When a ring cannot have that number of virtual nodes.
     pub fn new(names: Vec<Rc<str>>, virtual_nodes: u32) -> Result<Placing, PlacementError> {
         let placing = Placing { names, virtual_nodes, homes: RefCell::default() };
         placing.ring(SmallSet::one(1))?;
@@ -32,13 +32,13 @@ impl Placing {
     /// The ring of these shards.
     ///
     /// # Errors
-    /// When there is none, or when they stand at too many points.
+    /// When there is no shard, or the ring would have too many points.
     pub fn ring(&self, members: SmallSet) -> Result<Ring, PlacementError> {
         let shard = |number: ShardNo| Shard::new(number.into(), format!("s{number}"));
         Ring::new(Members::new(members.iter().map(shard).collect())?, self.virtual_nodes)
     }
 
-    /// The shard of every user, while these are the members; at least one is.
+    /// The shard of every user under these members. There must be at least one member.
     pub fn homes(&self, members: SmallSet) -> Rc<[ShardNo]> {
         if let Some(homes) = self.homes.borrow().get(&members) {
             return homes.clone();

@@ -4,9 +4,8 @@
 //! {"user": "ada", "text": "Good morning", "at": "2024-05-01T08:00:00Z"}
 //! ```
 //!
-//! or the columns `user`, `text` and, where there is one, `at`. What else a line holds is passed
-//! over, so that what was exported can be loaded. A line that is no post is left out and reported by
-//! its number; the others are loaded. Everything is bounded.
+//! or the columns `user`, `text` and, optionally, `at`. Other fields are ignored, so that an export can be loaded. An
+//! invalid line is skipped and reported by its number, and the others are loaded. All sizes are limited.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -46,10 +45,10 @@ pub const POSTS_MAX: usize = 5_000;
 pub const TEXT_CHARS_MAX: usize = 500;
 /// The longest name, in characters.
 pub const NAME_CHARS_MAX: usize = 24;
-/// So many lines are reported one by one; of further ones, how many there are.
+/// This many invalid lines are reported one by one. Further ones are only counted.
 pub const REPORTED_MAX: usize = 12;
 
-/// How deep an object of JSON may be nested, where it is passed over.
+/// How deep JSON may be nested, even in ignored fields.
 const DEPTH_MAX: usize = 16;
 
 /// Why a file of posts was refused as a whole.
@@ -74,12 +73,12 @@ pub enum BadFile {
         /// The missing column.
         column: &'static str,
     },
-    /// Not one post.
+    /// The file has no valid post.
     #[error("there is no post in the file{}", .0.as_ref().map_or_else(String::new, |bad| format!(": {bad}")))]
     NoPosts(Option<BadLine>),
 }
 
-/// A line that is no post.
+/// A line that is not a valid post.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("line {line} {why}")]
 pub struct BadLine {
@@ -92,13 +91,13 @@ pub struct BadLine {
 /// What is wrong with a line.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum Why {
-    /// Bytes that are no text.
+    /// The line is not UTF-8.
     #[error("is not UTF-8: save the file in that encoding")]
     NotUtf8,
     /// Not JSON, and where the reader stopped.
     #[error("is not valid JSON: {why}; write {{\"user\": \"…\", \"text\": \"…\"}}")]
     NotJson {
-        /// What the reader says.
+        /// The parser's error message.
         why: String,
     },
     /// JSON, but no object.
@@ -107,25 +106,25 @@ pub enum Why {
     /// A field is not there.
     #[error("has no {field}: give user and text")]
     Missing {
-        /// Which.
+        /// The field's name.
         field: &'static str,
     },
-    /// A field is no text.
+    /// A field is not a string.
     #[error("has a {field} that is not a text: put it into quotation marks")]
     NotText {
-        /// Which.
+        /// The field's name.
         field: &'static str,
     },
     /// A field is empty.
     #[error("has an empty {field}: give one")]
     Empty {
-        /// Which.
+        /// The field's name.
         field: &'static str,
     },
     /// A field is too long.
     #[error("has a {field} of {chars} characters: {max} at most")]
     TooLong {
-        /// Which.
+        /// The field's name.
         field: &'static str,
         /// How many characters it has.
         chars: usize,
@@ -135,10 +134,10 @@ pub enum Why {
     /// A character that cannot be shown.
     #[error("has a control character in its {field}: remove it")]
     Control {
-        /// Which.
+        /// The field's name.
         field: &'static str,
     },
-    /// A time that is none.
+    /// An invalid time.
     #[error("has an invalid time: write it as 2024-05-01T08:00:00Z, or leave it out")]
     BadTime,
     /// More users than a run has.
@@ -149,12 +148,12 @@ pub enum Why {
     TooManyPosts,
 }
 
-/// What a file brought.
+/// The result of reading a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loaded {
     /// Users and posts.
     pub content: Content,
-    /// The first lines that are no posts.
+    /// The first invalid lines.
     pub bad: Vec<BadLine>,
     /// How many of these there are in all.
     pub bad_count: usize,
@@ -209,7 +208,7 @@ pub(super) fn of_text<'a>(
         Some(b'[') => (Err(BadFile::Array), None),
         Some(b'{') => {
             for (line, json) in lines {
-                reader.take(
+                reader.add_line(
                     line,
                     if text.is_garbled(json) { Err(Why::NotUtf8) } else { object(json) },
                 );
@@ -224,7 +223,7 @@ pub(super) fn of_text<'a>(
 }
 
 /// The fields of an object of JSON.
-fn object(text: &str) -> Result<Raw, Why> {
+fn object(text: &str) -> Result<RawPost, Why> {
     let mut lexer = SliceLexer::new(text.as_bytes());
     let value =
         lexer.exactly_one(SliceLexer::ws_peek, |next, lexer| parse_bounded(DEPTH_MAX, next, lexer));
@@ -244,7 +243,7 @@ fn object(text: &str) -> Result<Raw, Why> {
     };
     let is_at = fields.iter().any(|(name, _)| name == "at");
     let at = if is_at { field(2, "at")? } else { field(2, "at").unwrap_or_default() };
-    Ok(Raw { user: field(0, "user")?, text: field(1, "text")?, at, is_at })
+    Ok(RawPost { user: field(0, "user")?, text: field(1, "text")?, at, is_at })
 }
 
 fn read_table(table: &Table, reader: &mut Reader) -> Result<(), BadFile> {
@@ -261,16 +260,16 @@ fn read_table(table: &Table, reader: &mut Reader) -> Result<(), BadFile> {
         let is_garbled = cells.iter().flatten().any(|cell| table.text.is_garbled(cell));
         let [user, text, at] = cells
             .map(|cell| cell.map(|cell| Rc::from(if is_export { unmarked(cell) } else { cell })));
-        reader.take(
+        reader.add_line(
             row.line,
-            if is_garbled { Err(Why::NotUtf8) } else { Ok(Raw { user, text, at, is_at }) },
+            if is_garbled { Err(Why::NotUtf8) } else { Ok(RawPost { user, text, at, is_at }) },
         );
     }
     Ok(())
 }
 
 /// The fields of a line.
-struct Raw {
+struct RawPost {
     user: Option<Rc<str>>,
     text: Option<Rc<str>>,
     at: Option<Rc<str>>,
@@ -321,8 +320,8 @@ impl Reader {
         Ok((loaded, digest))
     }
 
-    /// Takes a line over, or notes what is wrong with it.
-    fn take(&mut self, line: u64, raw: Result<Raw, Why>) {
+    /// Adds the post of a line, or records the line's error.
+    fn add_line(&mut self, line: u64, raw: Result<RawPost, Why>) {
         if let Err(why) = raw.and_then(|raw| self.post(raw)) {
             self.loaded.bad_count += 1;
             if self.loaded.bad.len() < REPORTED_MAX {
@@ -331,9 +330,9 @@ impl Reader {
         }
     }
 
-    fn post(&mut self, raw: Raw) -> Result<(), Why> {
-        let name = checked("user", raw.user, NAME_CHARS_MAX)?;
-        let text = checked("text", raw.text, TEXT_CHARS_MAX)?;
+    fn post(&mut self, raw: RawPost) -> Result<(), Why> {
+        let name = validate_field("user", raw.user, NAME_CHARS_MAX)?;
+        let text = validate_field("text", raw.text, TEXT_CHARS_MAX)?;
         let at = raw.at.as_deref().map(str::trim).filter(|at| !at.is_empty());
         if raw.is_at && !at.is_none_or(is_time) {
             return Err(Why::BadTime);
@@ -361,8 +360,8 @@ impl Reader {
     }
 }
 
-/// A field without the space around it, if it is one.
-fn checked(field: &'static str, text: Option<Rc<str>>, max: usize) -> Result<Rc<str>, Why> {
+/// Trims a field and validates it.
+fn validate_field(field: &'static str, text: Option<Rc<str>>, max: usize) -> Result<Rc<str>, Why> {
     let text = text.ok_or(Why::Missing { field })?;
     let text = text.trim();
     let chars = text.chars().count();

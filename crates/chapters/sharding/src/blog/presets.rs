@@ -1,4 +1,4 @@
-//! Named recipes. The `cues` of a link are mostly the shortest counterexample that a search finds.
+//! The presets. The `cues` of a link are mostly the shortest counterexample that a search finds.
 
 lab_kit::presets! { super::knobs::KNOBS;
     "at-work", "At work", "joins-after=5&writes=10&reads=8&seed=1",

@@ -15,7 +15,7 @@ const WAITING_MAX: usize = 16;
 
 impl Blog {
     /// A message arrives.
-    pub(super) fn arrive(&self, state: &mut State, message: Message, cx: &mut Cx<'_, Blog>) {
+    pub(super) fn on_message(&self, state: &mut State, message: Message, cx: &mut Cx<'_, Blog>) {
         let Message { from, to, body } = message;
         if to != APP && state.shard(to).power == Power::Down {
             return;
@@ -30,22 +30,22 @@ impl Blog {
             }
             Body::Put { user, write, entry } => self.on_put(state, to, (user, write, entry), cx),
             Body::Delete { user, write, id } => self.on_delete(state, to, (user, write, id), cx),
-            Body::Done { user, write, id } => self.on_done(state, user, write, id, cx),
-            Body::Elsewhere { user, write } => self.on_elsewhere(state, user, write, cx),
-            Body::Hand { user, epoch, to: heir } => {
-                self.on_hand(state, to, (user, epoch), heir, cx)
+            Body::Done { user, write, id } => self.on_write_ack(state, user, write, id, cx),
+            Body::Elsewhere { user, write } => self.on_wrong_shard(state, user, write, cx),
+            Body::Hand { user, epoch, to: new_shard } => {
+                self.on_handover(state, to, (user, epoch), new_shard, cx)
             }
             Body::Copy { user, epoch, posts, top, written } => {
                 self.on_copy(state, (from, to), (user, epoch), (posts, top, written), cx);
             }
-            Body::Here { user, epoch } => self.on_here(state, user, epoch, cx),
+            Body::Here { user, epoch } => self.on_copy_ack(state, user, epoch, cx),
             Body::Forget { user, epoch } => self.on_forget(state, to, user, epoch),
         }
     }
 
-    /// What a shard does for a user. Where the directory is switched first, no shard knows whom it
-    /// serves, and answers with what it has.
-    fn duty(&self, state: &State, shard: ShardNo, user: User) -> ShardRole {
+    /// A shard's role for a user. If the directory is switched first, shards do not check ownership, and answer with
+    /// the posts that they have.
+    fn role(&self, state: &State, shard: ShardNo, user: User) -> ShardRole {
         match self.moving {
             Moving::CopyFirst => state.shard(shard).table(user).duty,
             Moving::SwitchFirst => ShardRole::Serves,
@@ -61,7 +61,7 @@ impl Blog {
         (start, rows): (Start, u16),
     ) -> Body {
         let (here, elsewhere): (Vec<User>, Vec<User>) =
-            users.iter().partition(|user| self.duty(state, shard, *user) != ShardRole::None);
+            users.iter().partition(|user| self.role(state, shard, *user) != ShardRole::None);
         let lists: Vec<&[Post]> = here
             .iter()
             .map(|user| &*state.shard(shard).table(*user).posts)
@@ -71,10 +71,10 @@ impl Blog {
         Body::Rows { reader, ask, users, elsewhere: elsewhere.into_iter().collect(), posts }
     }
 
-    /// Makes an id for a post and stores it; what goes to the archive for it.
+    /// Makes an id for a post and stores it. Returns the post, and the older posts that this moves to the archive.
     ///
     /// # Errors
-    /// [`NoId`], where there is none now.
+    /// [`NoId`], if no id is available now.
     pub(super) fn store(
         &self,
         state: &mut State,
@@ -106,14 +106,15 @@ impl Blog {
         (user, number, entry): (User, u32, u16),
         cx: &mut Cx<'_, Blog>,
     ) {
-        if self.duty(state, shard, user) != ShardRole::Serves {
-            self.send_elsewhere(shard, user, number, cx);
+        if self.role(state, shard, user) != ShardRole::Serves {
+            self.reject_wrong_shard(shard, user, number, cx);
             return;
         }
         let table = state.shard(shard).table(user);
         let waits = |(_, waiting, _): &(User, u32, u16)| *waiting == number;
         if number <= table.written || state.shard(shard).waiting.iter().any(waits) {
-            // A duplicate. If it is of the last write, its acknowledgement may have been lost.
+            // A duplicate request. If its post is stored, the shard acknowledges again, because the first
+            // acknowledgement may have been lost.
             let id = table.posts.iter().find(|post| post.number == number).map(|post| post.id);
             if id.is_some() {
                 self.send(Message::to_app(shard, Body::Done { user, write: number, id }), cx);
@@ -155,8 +156,13 @@ impl Blog {
         }
     }
 
-    /// The clocks have gone on: a shard tries again what had to wait.
-    pub(super) fn try_again(&self, state: &mut State, shard: ShardNo, cx: &mut Cx<'_, Blog>) {
+    /// After a tick, a shard retries the posts that wait for an id.
+    pub(super) fn retry_waiting_posts(
+        &self,
+        state: &mut State,
+        shard: ShardNo,
+        cx: &mut Cx<'_, Blog>,
+    ) {
         for waiting in std::mem::take(&mut state.shard_mut(shard).waiting) {
             self.try_to_store(state, shard, waiting, cx);
         }
@@ -169,8 +175,8 @@ impl Blog {
         (user, number, id): (User, u32, Id),
         cx: &mut Cx<'_, Blog>,
     ) {
-        if self.duty(state, shard, user) != ShardRole::Serves {
-            self.send_elsewhere(shard, user, number, cx);
+        if self.role(state, shard, user) != ShardRole::Serves {
+            self.reject_wrong_shard(shard, user, number, cx);
             return;
         }
         let table = state.shard_mut(shard).table_mut(user);
@@ -186,7 +192,7 @@ impl Blog {
         self.send(Message::to_app(shard, Body::Done { user, write: number, id: None }), cx);
     }
 
-    pub(super) fn send_elsewhere(
+    pub(super) fn reject_wrong_shard(
         &self,
         shard: ShardNo,
         user: User,

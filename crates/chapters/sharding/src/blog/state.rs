@@ -1,4 +1,4 @@
-//! All that there is at one step, but for what is booked.
+//! The state at one step, without the scheduled events.
 
 use kernel::{Aside, Time};
 
@@ -9,8 +9,7 @@ use super::timeline::{Row, Start};
 /// A user, by index.
 pub type User = u8;
 
-/// A shard, by its number from 1: its node in the space-time diagram and its worker in the ids. No
-/// number is given twice.
+/// A shard's number, from 1. It is also its node in the space-time diagram and its worker id. No number is reused.
 pub type ShardNo = u8;
 
 /// The number of the application in the space-time diagram.
@@ -19,22 +18,22 @@ pub const APP: u8 = 0;
 /// The most users.
 pub const USERS_MAX: u8 = 16;
 
-/// The most shards that a run may ever have, those that have left with them.
+/// The most shards of a run, including those that have left.
 pub const SHARDS_MAX: ShardNo = 8;
 
 /// A post.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Post {
-    /// What its shard made, and all that timelines are merged by.
+    /// The id that its shard made. Timelines are merged by this alone.
     pub id: Id,
-    /// Which post it is, whatever its id: its place among all that was asked to be written. The app
-    /// sends it along, so that a shard knows what it has stored already.
+    /// The number of its write, which is unique even if ids collide. The application sends it as an idempotency key, so
+    /// that a shard recognises a duplicate.
     pub number: u32,
     /// Who wrote it.
     pub author: User,
-    /// What it says: 0 for something made up, else the place in the loaded file, from 1.
+    /// Its text: 0 for a generated one, or else the position in the loaded file, from 1.
     pub entry: u16,
-    /// When it was stored, in ticks, by a right clock, which no part of the blog has.
+    /// When it was stored, in ticks of true time, which no part of the blog knows.
     pub at: u32,
 }
 
@@ -44,10 +43,10 @@ impl Row for Post {
     }
 }
 
-/// Everything.
+/// The state of the application and of all shards.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// What a right clock would say, in ticks.
+    /// True time, in ticks.
     pub ticks: u32,
     /// The shards that users are placed on.
     pub members: SmallSet,
@@ -65,32 +64,32 @@ pub struct State {
     pub tally: Aside<Tally>,
 }
 
-/// What the application knows of a user, and what is true of them.
+/// The application's record of a user, and the ground truth about their posts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Account {
     /// Whom they follow.
     pub follows: SmallSet,
     /// Where the application looks for their posts.
     pub home: ShardNo,
-    /// They are being moved.
+    /// Their move in progress.
     pub moving: Option<Move>,
     /// How often they were moved.
     pub epoch: u8,
-    /// What they are writing.
+    /// Their write in flight.
     pub write: Option<Write>,
     /// The page that they wait for.
     pub ask: Option<PageRequest>,
     /// What they have read, page by page.
     pub reading: Option<Reading>,
     /// Their posts that were stored and neither deleted nor archived, on whichever shard, newest
-    /// first. This is the truth, compared with which a page is judged; a shard may know less. It has as
-    /// many posts of a user as a shard keeps.
+    /// first. This is the ground truth against which pages are checked, and a shard may know less. It has as many posts
+    /// of a user as a shard keeps.
     pub standing: Vec<Post>,
     /// The id of their last post.
     pub latest: Option<Id>,
 }
 
-/// A user is moved.
+/// A move of a user in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Move {
     /// From where.
@@ -117,7 +116,7 @@ pub struct Write {
 pub enum WriteKind {
     /// A new post; see [`Post::entry`].
     Post(u16),
-    /// A post of this id goes.
+    /// The deletion of the post with this id.
     Delete(Id),
 }
 
@@ -139,17 +138,17 @@ pub struct PageRequest {
     pub scope: Scope,
     /// Those users.
     pub users: SmallSet,
-    /// Which page of the reading it is, from 0.
+    /// The index of the page, from 0.
     pub nth: u8,
     /// Where it begins.
     pub start: Start,
-    /// Which shards have not answered, and for whom each was asked. A shard may stand here twice.
+    /// The shards that have not answered, each with the users that it was asked for. A shard may be listed twice.
     pub waiting: Vec<(ShardNo, SmallSet)>,
     /// Which shards were asked.
     pub asked: SmallSet,
-    /// What came, a list an answer.
+    /// The responses so far, one list of posts each.
     pub found: Vec<Vec<Post>>,
-    /// The numbers of the posts that stood when the page was asked for.
+    /// The numbers of the posts that existed when the page was requested.
     pub stood: Vec<u32>,
     /// The reader is a simulated one, who goes on to the next page.
     pub goes_on: bool,
@@ -168,17 +167,17 @@ pub struct Reading {
     pub rows: Vec<Post>,
     /// How many rows each page had.
     pub pages: Vec<u8>,
-    /// The numbers of the posts that stood when the first page was asked for.
+    /// The numbers of the posts that existed when the first page was requested.
     pub stood: Vec<u32>,
     /// Which shards did not answer for some page.
     pub silent: SmallSet,
     /// The numbers of posts that should have been on the page where they belong and were not.
     pub missing: Vec<u32>,
-    /// The places in `rows` that repeat a row of an earlier page.
+    /// The indexes in `rows` that repeat a row of an earlier page.
     pub repeated: Vec<u8>,
-    /// The numbers of posts that the pages have gone past.
+    /// The numbers of the posts that paging has skipped.
     pub skipped: Vec<u32>,
-    /// There is no page more.
+    /// The last page has been read.
     pub is_over: bool,
 }
 
@@ -189,9 +188,9 @@ pub struct Shard {
     pub power: Power,
     /// By how many ticks its clock is ahead of a right one.
     pub ahead: u32,
-    /// What it remembers of ids.
+    /// The state of its id generator.
     pub worker: Worker,
-    /// What it has of each user.
+    /// Its data of each user.
     pub tables: Vec<Table>,
     /// Posts that wait until there is an id for them, oldest first. A crash loses them.
     pub waiting: Vec<(User, u32, u16)>,
@@ -208,30 +207,30 @@ pub enum Power {
     Drained,
 }
 
-/// What a shard has of a user.
+/// A shard's data of one user.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Table {
-    /// What it does for them.
+    /// The shard's role for this user.
     pub duty: ShardRole,
-    /// The move by which it got them; 0 for the beginning.
+    /// The epoch of the move that brought the user here. It is 0 at the start.
     pub epoch: u8,
     /// Their posts, newest first.
     pub posts: Vec<Post>,
     /// The greatest id that they were ever given.
     pub top: Option<Id>,
-    /// The number of the last write of theirs that was done.
+    /// The number of their last applied write.
     pub written: u32,
 }
 
-/// What a shard does for a user.
+/// Which requests a shard serves for a user.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ShardRole {
     /// Nothing: it refuses requests for them.
     #[default]
     None,
-    /// It has handed them over and still answers who reads.
+    /// It has handed the user over, and still serves reads.
     Reads,
-    /// It reads and writes.
+    /// It serves reads and writes.
     Serves,
 }
 
@@ -244,11 +243,11 @@ pub struct Tally {
     pub pages: u32,
     /// Of those, with a shard that did not answer.
     pub partial: u32,
-    /// Of those that call themselves complete, with a post missing.
+    /// Pages that lack a post although every shard answered.
     pub incomplete: u32,
     /// Rows that were read twice.
     pub repeated: u32,
-    /// Posts that were gone past.
+    /// Posts that paging skipped.
     pub skipped: u32,
     /// Users that were moved.
     pub moved: u32,
@@ -298,19 +297,19 @@ impl State {
         most * self.members.len() * 100 / all.max(1)
     }
 
-    /// All posts that stand.
+    /// All posts that are stored and neither deleted nor archived.
     pub fn standing(&self) -> impl Iterator<Item = &Post> {
         self.accounts.iter().flat_map(|account| &account.standing)
     }
 
-    /// The post of this number, where it stands.
+    /// The post of this number, unless it was deleted or archived.
     pub fn post(&self, number: u32) -> Option<&Post> {
         self.standing().find(|post| post.number == number)
     }
 }
 
 impl Shard {
-    /// What it has of a user.
+    /// Its data of a user.
     pub fn table(&self, user: User) -> &Table {
         &self.tables[usize::from(user)]
     }

@@ -1,8 +1,7 @@
 //! Merging timelines by id alone, and turning their pages.
 //!
-//! Each list comes from one shard, newest first; nothing but ids is compared, so no shard needs to
-//! know of another and nobody numbers all posts. A row that two shards sent (it is being moved)
-//! comes once.
+//! Each list comes from one shard, newest first. Only ids are compared, so the shards need no coordination. A row that
+//! two shards sent, as during a move, appears once.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -16,7 +15,7 @@ pub trait Row: Clone {
 /// Where a page begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Start {
-    /// Behind this id: with the newest row that is older. `None` for the very newest.
+    /// With the newest row whose id is below this one. `None` for the first page.
     Cursor(Option<u64>),
     /// After so many rows, counted when the page is made.
     Offset(u32),

@@ -43,6 +43,6 @@ pub(super) const TRIALS: &[Trial] = &[
     Shortest("collision", "posts written=2", laws::IDS_ARE_UNIQUE, 4, true),
     Shortest("stride", "posts written=1&changes of shards=1", laws::IDS_ARE_UNIQUE, 6, true),
     Shortest("hasty", "pages read=1&changes of shards=1", laws::COMPLETE, 4, true),
-    Shortest("skew", "posts written=1&changes of shards=1", laws::IDS_GO_UP, 6, true),
+    Shortest("skew", "posts written=1&changes of shards=1", laws::IDS_INCREASE, 6, true),
     Grids(&[78, 62, 78, 78, 62, 688, 592, 9_904, 9_904, 9_904]),
 ];

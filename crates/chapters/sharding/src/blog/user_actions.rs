@@ -1,4 +1,4 @@
-//! What a person may do when, and what comes of it at once.
+//! Which actions are enabled, and their immediate effects.
 
 use kernel::Cx;
 
@@ -12,7 +12,7 @@ impl Blog {
     /// person changes that in the table.
     pub(super) fn menu(&self, state: &State, out: &mut Vec<Action>) {
         let mut offer = |action: Action| {
-            if self.can(state, &action) {
+            if self.is_enabled(state, &action) {
                 out.push(action);
             }
         };
@@ -33,7 +33,7 @@ impl Blog {
     }
 
     /// Whether something can be done now.
-    pub(super) fn can(&self, state: &State, action: &Action) -> bool {
+    pub(super) fn is_enabled(&self, state: &State, action: &Action) -> bool {
         let is_user = |user: User| user < self.users;
         let power = |shard: ShardNo| {
             let is_shard = shard != APP && usize::from(shard) <= state.shards.len();
@@ -46,12 +46,14 @@ impl Blog {
                 let author = state.post(number).map(|post| post.author);
                 author.is_some_and(|author| state.account(author).write.is_none())
             }
-            Action::Follow(who, whom) => {
-                let others = is_user(who) && is_user(whom) && who != whom;
-                others && !state.account(who).follows.has(whom)
+            Action::Follow(follower, followee) => {
+                let others = is_user(follower) && is_user(followee) && follower != followee;
+                others && !state.account(follower).follows.has(followee)
             }
-            Action::Unfollow(who, whom) => {
-                is_user(who) && is_user(whom) && state.account(who).follows.has(whom)
+            Action::Unfollow(follower, followee) => {
+                is_user(follower)
+                    && is_user(followee)
+                    && state.account(follower).follows.has(followee)
             }
             Action::Home(user) => is_idle(user),
             Action::Posts(reader, user) => is_idle(reader) && is_user(user),
@@ -69,26 +71,26 @@ impl Blog {
         }
     }
 
-    /// Does what can be done.
+    /// Applies an enabled action.
     pub(super) fn act(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Blog>) {
         match action {
             Action::Post(user) => self.write_post(state, user, 0, cx),
             Action::Delete(number) => self.write_delete(state, number, cx),
-            Action::Follow(who, whom) => {
-                let follows = &mut state.account_mut(who).follows;
-                *follows = follows.with(whom);
-                cx.tell(Fact::Followed(who, whom));
+            Action::Follow(follower, followee) => {
+                let follows = &mut state.account_mut(follower).follows;
+                *follows = follows.with(followee);
+                cx.tell(Fact::Followed(follower, followee));
             }
-            Action::Unfollow(who, whom) => {
-                let follows = &mut state.account_mut(who).follows;
-                *follows = follows.without(whom);
-                cx.tell(Fact::Unfollowed(who, whom));
+            Action::Unfollow(follower, followee) => {
+                let follows = &mut state.account_mut(follower).follows;
+                *follows = follows.without(followee);
+                cx.tell(Fact::Unfollowed(follower, followee));
             }
-            Action::Home(user) => self.ask_first(state, user, Scope::Home, false, cx),
+            Action::Home(user) => self.request_first_page(state, user, Scope::Home, false, cx),
             Action::Posts(reader, user) => {
-                self.ask_first(state, reader, Scope::User(user), false, cx);
+                self.request_first_page(state, reader, Scope::User(user), false, cx);
             }
-            Action::Next(reader) => self.ask_next(state, reader, false, cx),
+            Action::Next(reader) => self.request_next_page(state, reader, false, cx),
             Action::AddShard => self.add_shard(state, cx),
             Action::RemoveShard(shard) => self.remove_shard(state, shard, cx),
             Action::Crash(shard) => {

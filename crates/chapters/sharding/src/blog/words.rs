@@ -9,7 +9,7 @@ use super::message::{Body, Event};
 use super::model::Blog;
 use super::state::{APP, Power, Scope, ShardNo, State, User};
 
-/// What made-up posts say.
+/// The texts of generated posts.
 const TEXTS: [&str; 12] = [
     "Good morning",
     "It rains again",
@@ -25,8 +25,8 @@ const TEXTS: [&str; 12] = [
     "Good night",
 ];
 
-/// What a made-up post of this number says.
-pub(super) fn made_up(number: u32) -> &'static str {
+/// The text of the generated post with this number.
+pub(super) fn sample_text(number: u32) -> &'static str {
     TEXTS[number as usize * 5 % TEXTS.len()]
 }
 
@@ -84,9 +84,11 @@ pub(super) fn say(blog: &Blog, fact: &Fact) -> Said {
             "Shard {shard} does not serve {}: the app has to ask again",
             name(user)
         )),
-        Fact::Followed(who, whom) => Said::plain(format!("{} follows {}", name(who), name(whom))),
-        Fact::Unfollowed(who, whom) => {
-            Said::plain(format!("{} unfollows {}", name(who), name(whom)))
+        Fact::Followed(follower, followee) => {
+            Said::plain(format!("{} follows {}", name(follower), name(followee)))
+        }
+        Fact::Unfollowed(follower, followee) => {
+            Said::plain(format!("{} unfollows {}", name(follower), name(followee)))
         }
         Fact::Asked { reader, scope, nth, shards } => Said::plain(format!(
             "{} reads {}, page {}: {} asked",
@@ -184,7 +186,7 @@ pub(super) fn name_event(blog: &Blog, event: &Event) -> String {
     }
 }
 
-/// A booked event in two or three words.
+/// A scheduled event in two or three words.
 pub(super) fn caption(blog: &Blog, event: &Event) -> String {
     let Event::Arrive(message) = event else { return name_event(blog, event) };
     let name = |user: &User| blog.user_name(*user);
@@ -213,8 +215,12 @@ pub(super) fn name_action(blog: &Blog, action: &Action) -> String {
     match action {
         Action::Post(user) => format!("{} writes a post", name(user)),
         Action::Delete(number) => format!("Delete post {number}"),
-        Action::Follow(who, whom) => format!("{} follows {}", name(who), name(whom)),
-        Action::Unfollow(who, whom) => format!("{} unfollows {}", name(who), name(whom)),
+        Action::Follow(follower, followee) => {
+            format!("{} follows {}", name(follower), name(followee))
+        }
+        Action::Unfollow(follower, followee) => {
+            format!("{} unfollows {}", name(follower), name(followee))
+        }
         Action::Home(user) => format!("{} reads timeline", name(user)),
         Action::Posts(reader, user) => {
             format!("{} reads the posts of {}", name(reader), name(user))

@@ -40,7 +40,7 @@ pub enum Action {
 }
 
 impl Action {
-    /// Reads the text form; `None` where it is none.
+    /// Parses the text form. Returns `None` if the text is invalid.
     #[must_use]
     pub fn read(text: &str) -> Option<Action> {
         let (verb, rest) = text.split_once(':')?;
@@ -82,13 +82,13 @@ impl fmt::Display for Action {
     }
 }
 
-/// Why something was not done. Nothing changed.
+/// Why an action was refused. The state is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum Refused {
-    /// The members or the strategy stand against it.
+    /// The change is invalid for these members or this strategy.
     #[error(transparent)]
     Cannot(#[from] PlacementError),
-    /// A change of no shard.
+    /// The action names zero shards.
     #[error("0 shards are no change: name 1 or more")]
     Nothing,
     /// More shards than a lab shows.
@@ -99,7 +99,7 @@ pub enum Refused {
         /// How many more there may be.
         free: u32,
     },
-    /// Fewer members than should go.
+    /// The removal would leave no shard.
     #[error("{asked} shards cannot leave: there are {members}, and one must stay")]
     TooFew {
         /// How many were asked for.
@@ -107,7 +107,7 @@ pub enum Refused {
         /// How many members there are.
         members: u32,
     },
-    /// The weight is what it was.
+    /// The shard already has this weight.
     #[error("{name} has weight {weight} already: name another weight")]
     SameWeight {
         /// The shard's name.

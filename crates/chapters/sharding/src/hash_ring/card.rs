@@ -22,7 +22,7 @@ use super::strategy::{Kind, Settings};
 use super::{data, formulas, guide, laws, lesson, presets, trials, wording, words};
 
 /// Rendezvous hashing scores every shard for every key; beyond this a page would stand still.
-const WEIGHINGS_MAX: u64 = 200_000_000;
+const SCORES_MAX: u64 = 200_000_000;
 
 /// The sizes of Maglev's table in its paper, both primes.
 const TABLES: [u32; 2] = [65_537, 655_373];
@@ -68,7 +68,7 @@ pub(super) const KNOBS: &[Knob] = Values::KNOBS;
 
 /// Whether these knobs make a ring whose points come from the seed.
 pub(super) fn is_seeded(knobs: &[i64]) -> bool {
-    Values::try_read(knobs).is_ok_and(|set| set.strategy == 0 && set.points == 1)
+    Values::try_read(knobs).is_ok_and(|values| values.strategy == 0 && values.points == 1)
 }
 
 impl Lab for HashRing {
@@ -150,7 +150,7 @@ impl Lab for HashRing {
         let keys = loaded.and_then(|loaded| loaded.keys.clone()).unwrap_or(generated);
         let members = match loaded.and_then(|loaded| loaded.members.clone()) {
             Some(members) => members,
-            None => setup.members().map_err(|cannot| cannot.to_string())?,
+            None => setup.members().map_err(|error| error.to_string())?,
         };
         Ok(HashRing { is_seeded: is_seeded(knobs), ..setup.model(keys, members)? })
     }
@@ -165,8 +165,8 @@ impl Lab for HashRing {
 
     fn concerns(&self, law: &str) -> bool {
         match law {
-            laws::APART | laws::REPLICATED | laws::STANDS_IN => self.replicas > 1,
-            laws::WHEN_WEIGHED | laws::WEIGHED => self.places.kind().takes_weights(),
+            laws::APART | laws::REPLICATED | laws::FAILOVER => self.replicas > 1,
+            laws::WHEN_REWEIGHTED | laws::REWEIGHTED => self.places.kind().takes_weights(),
             _ => true,
         }
     }
@@ -222,36 +222,36 @@ impl Setup {
         fn choice<T: Copy>(all: &[T], index: u32) -> T {
             all[(index as usize).min(all.len() - 1)]
         }
-        let set = Values::try_read(knobs)?;
+        let values = Values::try_read(knobs)?;
         Ok(Setup {
-            kind: choice(&Kind::ALL, set.strategy),
+            kind: choice(&Kind::ALL, values.strategy),
             settings: Settings {
-                virtual_nodes: set.virtual_nodes,
-                probes: set.probes,
-                table: choice(&TABLES, set.table),
+                virtual_nodes: values.virtual_nodes,
+                probes: values.probes,
+                table: choice(&TABLES, values.table),
             },
-            shards: set.shards,
-            keys: set.keys,
-            replicas: set.replicas,
-            zones: set.zones,
-            lookups_per_second: set.lookups,
-            weights: choice(&Weights::ALL, set.weights),
+            shards: values.shards,
+            keys: values.keys,
+            replicas: values.replicas,
+            zones: values.zones,
+            lookups_per_second: values.lookups,
+            weights: choice(&Weights::ALL, values.weights),
         })
     }
 
     /// The model of these settings on the given keys and members.
     ///
     /// # Errors
-    /// When the strategy has something against them; the sentence says what would be right.
+    /// When the strategy rejects them. The message says what would be valid.
     pub fn model(self, keys: Keys, members: Members) -> Result<HashRing, String> {
-        let weighings = u64::from(keys.count()) * members.weight();
-        if self.kind == Kind::Rendezvous && weighings > WEIGHINGS_MAX {
+        let scores = u64::from(keys.count()) * members.weight();
+        if self.kind == Kind::Rendezvous && scores > SCORES_MAX {
             return Err(format!(
                 "rendezvous hashing computes a score of every shard for every key, and {} times {} \
                  is too much for a page: {} at most; take fewer keys or shards",
                 words::count(keys.count()),
                 words::count(members.weight()),
-                words::count(WEIGHINGS_MAX),
+                words::count(SCORES_MAX),
             ));
         }
         let first = Cluster::new(members);
@@ -261,7 +261,7 @@ impl Setup {
             zones: self.zones,
             weights: self.weights,
             lookups_per_second: self.lookups_per_second,
-            places: Rc::new(places.map_err(|cannot| cannot.to_string())?),
+            places: Rc::new(places.map_err(|error| error.to_string())?),
             is_seeded: false,
             first,
             spreads: Rc::new(OnceCell::new()),

@@ -1,4 +1,4 @@
-//! The cluster as a state holds it: who is a member, and who of them is dead.
+//! The members of the cluster, and which of them are dead.
 
 use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
@@ -8,8 +8,8 @@ use kernel::Fingerprint;
 
 use super::members::{Change, Members, NodeId};
 
-/// Members and the dead among them. Clones share the lists, and equality and hash cost nothing in
-/// proportion to the members: a digest of them is taken once per change.
+/// The members, and which of them are dead. Clones share both lists. The hash uses a digest of the members, which is
+/// computed once per change.
 ///
 /// A dead shard is still a member: it keeps its keys, and others on their preference lists answer
 /// for it. A removed shard is no member, and its keys are placed again.
@@ -22,7 +22,7 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// A cluster in which everybody is alive.
+    /// A cluster in which every shard is alive.
     #[must_use]
     pub fn new(members: Members) -> Cluster {
         let digest = Fingerprint::of(&members);
@@ -30,13 +30,13 @@ impl Cluster {
         Cluster { members: Rc::new(members), digest, dead: Rc::default(), next }
     }
 
-    /// The shards as they are.
+    /// All members, dead or alive.
     #[must_use]
     pub fn members(&self) -> &Members {
         &self.members
     }
 
-    /// A fingerprint of the members; who is dead does not enter it.
+    /// A fingerprint of the members. It does not cover which of them are dead.
     #[must_use]
     pub fn digest(&self) -> u64 {
         self.digest
@@ -85,13 +85,13 @@ impl Cluster {
         after
     }
 
-    /// The same members, with nothing of who is dead or was there before.
+    /// The same members, all alive, and without the ids of removed shards reserved.
     #[must_use]
     pub fn whole(&self) -> Cluster {
         Cluster { dead: Rc::default(), next: self.members.last() + 1, ..self.clone() }
     }
 
-    /// Marks members as dead. Those who are no members are passed over.
+    /// Marks members as dead. Ignores ids that are not members.
     pub fn kill(&mut self, ids: &[NodeId]) {
         let members = &self.members;
         let ids = ids.iter().copied().filter(|id| members.get(*id).is_some());

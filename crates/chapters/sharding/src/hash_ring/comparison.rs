@@ -62,8 +62,8 @@ fn moved_row(movement: &Movement) -> MovedRow {
     }
 }
 
-/// The earlier experiment's number, where the change is the same. It is not known whether its 50
-/// shards were added to the 950 left or to 1,000, so the number stands beside both.
+/// The earlier experiment's result, if the change is the same. It is not known whether its 50 shards were added to the
+/// remaining 950 or to 1,000, so the result is shown for both.
 fn earlier(movement: &Movement) -> Option<f64> {
     let before = movement.before.members().count();
     if movement.keys != EARLIER_KEYS || movement.shards() != EARLIER_CHANGE {
@@ -81,7 +81,7 @@ fn earlier(movement: &Movement) -> Option<f64> {
 /// One number of virtual nodes: how evenly the same keys are spread over the same shards.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SpreadRow {
-    /// Points a shard on the ring.
+    /// Points per shard on the ring.
     pub virtual_nodes: u32,
     /// The published figures for this number of points.
     pub published: Option<Spreading>,
@@ -119,7 +119,7 @@ pub fn virtual_nodes(model: &HashRing) -> Result<&[SpreadRow], PlacementError> {
 fn spread_row(model: &HashRing, virtual_nodes: u32) -> Result<SpreadRow, PlacementError> {
     let members = model.first.members();
     let load = model.places.ring_of(members, virtual_nodes)?;
-    // No ratio is negative, so their bits have their order.
+    // No ratio is negative, so sorting by the bits sorts by value.
     let ratios = order::sorted(ratios(&load.counts, members), |ratio| (ratio.to_bits(), 0));
     // Half a per cent of the shards on either side.
     let outside = ratios.len() / 200;

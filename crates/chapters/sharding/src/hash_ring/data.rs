@@ -34,7 +34,7 @@ pub(super) static INTAKE: Intake = Intake { reader: &READER, turns: &[], fixes }
 static READER: Chunk<Read> =
     chunk!(page_read_keys: Read = |offer| offer.read(key_file::FILE_BYTES_MAX, read));
 
-/// What a file brought.
+/// The contents of a loaded file.
 #[derive(Clone, Debug)]
 pub(super) struct Loaded {
     /// The keys, if there were any.
@@ -58,10 +58,10 @@ fn fixes(data: &Data) -> Vec<Fixed> {
 
 fn read(name: &str, text: &Text, choice: &Choice) -> Outcome {
     let Some((shards, keys)) = parts(text.as_str()) else {
-        return lone_shards(name, text, choice)
+        return read_if_shards(name, text, choice)
             .unwrap_or_else(|| read_keys(name, text, choice, None));
     };
-    // A person's choice is about the keys.
+    // The user's choice of columns applies only to the keys.
     let of_shards = if choice.is_verbatim { choice.clone() } else { Choice::default() };
     let shards = read_shards(&Table::of(&text.part(shards), &shard_file::WANTED, &of_shards));
     let (data, said) = match (shards, keys) {
@@ -82,7 +82,7 @@ fn read_shards(table: &Table) -> Result<(Members, String), String> {
     Ok((members, [&said, ". ", &table.tally()].concat()))
 }
 
-/// What stands below `[shards]`, and below `[keys]`.
+/// The text below `[shards]`, and the text below `[keys]`.
 fn parts(all: &str) -> Option<(&str, Option<&str>)> {
     let is =
         |line: &str, title| line.trim().trim_matches([',', ';', '"']).eq_ignore_ascii_case(title);
@@ -99,7 +99,7 @@ fn parts(all: &str) -> Option<(&str, Option<&str>)> {
 }
 
 /// A table whose header shows that it holds shards.
-fn lone_shards(name: &str, text: &Text, choice: &Choice) -> Option<Outcome> {
+fn read_if_shards(name: &str, text: &Text, choice: &Choice) -> Option<Outcome> {
     let table = Table::of(text, &shard_file::WANTED, choice);
     let header = table.header().filter(|_| choice.is_open())?;
     let has = |name| header.cells.iter().any(|cell| plain(cell) == name);
@@ -124,9 +124,9 @@ fn read_keys(name: &str, text: &Text, choice: &Choice, members: Option<Members>)
     } else if let Some(keys) = key_file::of_log(&table) {
         let hint = ". For its hit ratios, open the CDN lab, tab “For real”";
         (keys, [key_file::LOG_SAID, hint].concat(), None)
-    } else if let Err(doubt) = table.check() {
+    } else if let Err(error) = table.check() {
         return Outcome {
-            data: Err(doubt.to_string()),
+            data: Err(error.to_string()),
             said: table.said(),
             preview: Some(table.preview()),
         };

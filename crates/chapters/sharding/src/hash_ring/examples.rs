@@ -1,4 +1,4 @@
-//! The few keys that the picture shows by name, and that a broken law names.
+//! The few keys that the picture shows by name, and that the message of a violated law names.
 
 use super::cluster::Cluster;
 use super::hash;
@@ -6,7 +6,7 @@ use super::keys::Keys;
 use super::model::{HashRing, Key};
 use super::placement::Placement;
 
-const DOZEN: usize = 12;
+const EXAMPLE_COUNT: usize = 12;
 
 /// With more shards, the picture has no bar for each one's share.
 const SHARDS_MAX: usize = 16;
@@ -31,7 +31,7 @@ fn candidates(keys: &Keys) -> Vec<Key> {
     if let Keys::Generated { .. } = keys {
         return NAMES.split(' ').map(|name| Key::Typed(name.into())).collect();
     }
-    let count = keys.count().clamp(1, DOZEN as u32);
+    let count = keys.count().clamp(1, EXAMPLE_COUNT as u32);
     let stride = keys.count() / count;
     (0..count * stride.min(10)).map(|nth| Key::Nth(nth % count * stride + nth / count)).collect()
 }
@@ -39,8 +39,8 @@ fn candidates(keys: &Keys) -> Vec<Key> {
 fn choose(model: &HashRing) -> Vec<Key> {
     let (places, first) = (model.places(), &model.first);
     let mut keys = candidates(places.keys());
-    if keys.len() <= DOZEN || first.members().shards().len() > SHARDS_MAX {
-        keys.truncate(DOZEN);
+    if keys.len() <= EXAMPLE_COUNT || first.members().shards().len() > SHARDS_MAX {
+        keys.truncate(EXAMPLE_COUNT);
         return keys;
     }
     let placed = places.of(first);
@@ -61,7 +61,7 @@ fn choose(model: &HashRing) -> Vec<Key> {
 }
 
 /// A dozen indexes of candidates.
-type Picks = [usize; DOZEN];
+type Picks = [usize; EXAMPLE_COUNT];
 
 /// The best swap of one key, if any brings the dozen nearer to the shares. Among equal swaps, it takes the key with
 /// the most room on the ring. The first key stays, because the story looks it up.
@@ -76,7 +76,7 @@ fn improved(picks: Picks, shares: &[Shares; 2], digests: &[u64]) -> Option<Picks
             gap.min(gap.wrapping_neg())
         };
         let crowding = u32::MAX - picks.iter().map(gap).min().unwrap_or(0);
-        for nth in 1..DOZEN {
+        for nth in 1..EXAMPLE_COUNT {
             let mut swapped = picks;
             swapped[nth] = spare;
             let rank = (cost(&swapped), crowding);
@@ -93,7 +93,7 @@ struct Shares {
     /// The index of each candidate's shard.
     owners: Vec<usize>,
     /// Each shard's share of a dozen, in hundredths of a key.
-    due: Vec<u64>,
+    expected: Vec<u64>,
 }
 
 impl Shares {
@@ -101,10 +101,11 @@ impl Shares {
         let (placed, all) = (model.places().of(cluster), model.places().keys().count());
         let owner =
             |digest: &u64| cluster.members().index(placed.strategy.locate(*digest)).unwrap_or(0);
-        let due = |count: &u32| u64::from(*count) * 100 * DOZEN as u64 / u64::from(all);
+        let expected =
+            |count: &u32| u64::from(*count) * 100 * EXAMPLE_COUNT as u64 / u64::from(all);
         Shares {
             owners: digests.iter().map(owner).collect(),
-            due: placed.load.counts.iter().map(due).collect(),
+            expected: placed.load.counts.iter().map(expected).collect(),
         }
     }
 
@@ -114,6 +115,6 @@ impl Shares {
         for pick in picks {
             held[self.owners[*pick]] += 100;
         }
-        self.due.iter().zip(held).map(|(due, held)| due.abs_diff(held))
+        self.expected.iter().zip(held).map(|(expected, held)| expected.abs_diff(held))
     }
 }

@@ -1,7 +1,7 @@
 //! Story, things to try, and challenges.
 
 use super::laws::{
-    ANSWERED, APART, REPLICATED, STANDS_IN, WEIGHED, WHEN_JOINING, WHEN_LEAVING, WHEN_WEIGHED,
+    ANSWERED, APART, FAILOVER, REPLICATED, REWEIGHTED, WHEN_JOINING, WHEN_LEAVING, WHEN_REWEIGHTED,
 };
 use super::lesson;
 use lab_kit::guide::Evidence::Seen;
@@ -70,7 +70,7 @@ const STORY: &[Stop] = &[
             Skip,
             Do("kill:4"),
             Do("lookup:amy"),
-            Judged(STANDS_IN),
+            Judged(FAILOVER),
         ],
         RING,
         "Back to one point each. Keep a second copy of each key, a replica, on the shard after \
@@ -246,8 +246,8 @@ pub(super) const PLAY: Play = Play {
         (APART, &[Seen(REPLICATED)]),
         (WHEN_LEAVING, &[Seen("A shard leaves, and its keys move")]),
         (WHEN_JOINING, &[Seen("A shard joins, and keys move to it")]),
-        (WHEN_WEIGHED, &[Seen(WEIGHED)]),
-        (ANSWERED, &[Seen("A key’s owner answers a look-up"), Seen(STANDS_IN)]),
+        (WHEN_REWEIGHTED, &[Seen(REWEIGHTED)]),
+        (ANSWERED, &[Seen("A key’s owner answers a look-up"), Seen(FAILOVER)]),
     ],
 };
 

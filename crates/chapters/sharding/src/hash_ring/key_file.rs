@@ -1,7 +1,7 @@
 //! Reads keys that a person loads: one a line, or one column of a table, or the addresses of a log.
 //!
-//! Everything is bounded: bytes, keys, and the bytes of a key. What is refused is refused with the
-//! line and with what would be right.
+//! The file's size, the number of keys and a key's length are limited. An error names the line and says what would be
+//! valid.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use super::{export, hash};
 use cache_sim::trace;
 use tables::{Column, Kind, Rows, Separator, Table, Wanted, quoted, text};
 
-/// What is looked for in a table of keys.
+/// The column to find in a table of keys.
 pub const WANTED: Wanted = Wanted {
     kind: Kind::List,
     columns: &[Column::needed(
@@ -56,7 +56,7 @@ pub enum BadFile {
         /// The line of the first key too many.
         line: u64,
     },
-    /// Bytes that are no text.
+    /// The line is not UTF-8.
     #[error("line {line} is not UTF-8: save the file in that encoding")]
     NotUtf8 {
         /// The line.
@@ -96,7 +96,7 @@ pub enum BadFile {
         /// The line on which the key starts.
         line: u64,
     },
-    /// Not one key.
+    /// The file has no key.
     #[error("there is no key in the file: put one on each line")]
     NoKeys,
 }
@@ -106,15 +106,15 @@ pub enum BadFile {
 /// # Errors
 /// A [`BadFile`] names the first line that is wrong.
 pub fn of_table(table: &Table) -> Result<LoadedKeys, BadFile> {
-    let place = table.place(0).unwrap_or_default();
+    let column_index = table.place(0).unwrap_or_default();
     let is_export = table.is_export(export::HEADER);
     let rows = if is_export { table.rows().untrimmed() } else { table.rows() };
-    collect(rows, place, &|key| {
+    collect(rows, column_index, &|key| {
         (!table.text.is_garbled(key)).then(|| if is_export { export::unmarked(key) } else { key })
     })
 }
 
-/// What [`of_log`] takes for what.
+/// Describes to the user how [`of_log`] reads a file.
 pub const LOG_SAID: &str = "an access log, with each requested address as one key";
 
 /// The distinct addresses, where the file is an access log and nothing else was chosen.
@@ -127,7 +127,7 @@ pub fn of_log(table: &Table) -> Option<Result<LoadedKeys, BadFile>> {
     let read = trace::addresses(table.text.as_str())?
         .filter(|(_, key)| fits(key) && seen.insert(hash::digest(key.as_bytes())))
         .try_for_each(|(line, key)| push(&mut keys, &key, line));
-    Some(read.and_then(|()| some(keys)))
+    Some(read.and_then(|()| non_empty(keys)))
 }
 
 /// Reads the keys of a UTF-8 file whose format is known, byte for byte.
@@ -145,40 +145,42 @@ pub fn read(bytes: &[u8], format: &Format) -> Result<LoadedKeys, BadFile> {
     })?;
     let separator = if *format == Format::Lines { Separator::None } else { Separator::Comma };
     let mut rows = Rows::verbatim(text.strip_prefix('\u{feff}').unwrap_or(text), separator);
-    let mut place = 0;
+    let mut column_index = 0;
     if let Format::Csv { column: Some(column) } = format {
         let header = rows.next().ok_or(BadFile::NoKeys)?;
         let names = header.cells.iter().map(|name| name.trim());
-        place = names.clone().position(|name| name == column).ok_or_else(|| BadFile::NoColumn {
-            line: header.line,
-            column: column.clone(),
-            found: names.take(20).map(quoted).collect::<Vec<_>>().join(", "),
-        })?;
+        column_index =
+            names.clone().position(|name| name == column).ok_or_else(|| BadFile::NoColumn {
+                line: header.line,
+                column: column.clone(),
+                found: names.take(20).map(quoted).collect::<Vec<_>>().join(", "),
+            })?;
     }
-    collect(rows, place, &|key| Some(key))
+    collect(rows, column_index, &|key| Some(key))
 }
 
-/// The keys of a column. `key` gives a cell's key, unless the cell is no text.
+/// The keys of a column. `key` returns a cell's key, or `None` if the cell is not valid text.
 fn collect(
     mut rows: Rows,
-    place: usize,
+    column_index: usize,
     key: &dyn Fn(&str) -> Option<&str>,
 ) -> Result<LoadedKeys, BadFile> {
     let mut keys = LoadedKeys::default();
     for row in &mut rows {
-        let (line, cells, wanted) = (row.line, row.cells.len() as u64, place as u64 + 1);
-        let cell = row.cells.get(place).ok_or(BadFile::MissingCell { line, cells, wanted })?;
+        let (line, cells, wanted) = (row.line, row.cells.len() as u64, column_index as u64 + 1);
+        let cell =
+            row.cells.get(column_index).ok_or(BadFile::MissingCell { line, cells, wanted })?;
         push(&mut keys, key(cell).ok_or(BadFile::NotUtf8 { line })?, line)?;
     }
     keys.empty_lines += rows.empty_lines();
-    some(keys)
+    non_empty(keys)
 }
 
-fn some(keys: LoadedKeys) -> Result<LoadedKeys, BadFile> {
+fn non_empty(keys: LoadedKeys) -> Result<LoadedKeys, BadFile> {
     if keys.count() == 0 { Err(BadFile::NoKeys) } else { Ok(keys) }
 }
 
-/// Takes a key over, or says what is wrong with it.
+/// Validates a key and appends it. A blank key counts as an empty line.
 fn push(keys: &mut LoadedKeys, key: &str, line: u64) -> Result<(), BadFile> {
     if key.trim_ascii().is_empty() {
         keys.empty_lines += 1;

@@ -1,4 +1,4 @@
-//! What must hold, and next to each law what must have been seen, so that it was really tested.
+//! The invariants. Each is followed by a coverage property, which shows that a run really tested it.
 
 use std::borrow::Cow;
 
@@ -12,18 +12,18 @@ use super::placed::Placed;
 use super::placement::Placement;
 use super::words;
 
-/// Of larger sets, as many keys as this, evenly chosen, have their preference lists judged: a list
-/// costs far more than an owner.
-const LISTS_JUDGED: u32 = 20_000;
+/// At most this many keys, evenly sampled, have their preference lists checked, because a list costs far more to
+/// compute than an owner.
+const LISTS_CHECKED: u32 = 20_000;
 
 pub(super) const WHEN_JOINING: &str = "When shards join, keys move only to them";
 pub(super) const WHEN_LEAVING: &str = "When shards leave, only their keys move";
-pub(super) const WHEN_WEIGHED: &str = "A new weight moves keys only to or from its shard";
-pub(super) const WEIGHED: &str = "A new weight moves keys";
+pub(super) const WHEN_REWEIGHTED: &str = "A new weight moves keys only to or from its shard";
+pub(super) const REWEIGHTED: &str = "A new weight moves keys";
 pub(super) const APART: &str = "Replicas use as many shards and zones as possible";
 pub(super) const REPLICATED: &str = "A key has replicas on several shards";
 pub(super) const ANSWERED: &str = "Every look-up is answered";
-pub(super) const STANDS_IN: &str = "A replica answers for a dead owner";
+pub(super) const FAILOVER: &str = "A replica answers for a dead owner";
 
 pub(super) const LAWS: &[Law<HashRing>] = &[
     Law::always("Every key has exactly one owner", every_key_has_one_owner),
@@ -31,23 +31,23 @@ pub(super) const LAWS: &[Law<HashRing>] = &[
     Law::always(APART, lists),
     Law::sometimes(REPLICATED, has_replicas),
     Law::always_told(WHEN_LEAVING, |model, state, facts| {
-        stays_put(model, state, facts, Cause::Left)
+        moves_only_necessary_keys(model, state, facts, Cause::Left)
     }),
     Law::sometimes_told("A shard leaves, and its keys move", |_, _, facts| {
         moves(facts, Cause::Left)
     }),
     Law::always_told(WHEN_JOINING, |model, state, facts| {
-        stays_put(model, state, facts, Cause::Joined)
+        moves_only_necessary_keys(model, state, facts, Cause::Joined)
     }),
     Law::sometimes_told("A shard joins, and keys move to it", |_, _, facts| {
         moves(facts, Cause::Joined)
     }),
-    Law::always_told(WHEN_WEIGHED, |model, state, facts| {
-        stays_put(model, state, facts, Cause::Reweighted)
+    Law::always_told(WHEN_REWEIGHTED, |model, state, facts| {
+        moves_only_necessary_keys(model, state, facts, Cause::Reweighted)
     }),
-    Law::sometimes_told(WEIGHED, |_, _, facts| moves(facts, Cause::Reweighted)),
+    Law::sometimes_told(REWEIGHTED, |_, _, facts| moves(facts, Cause::Reweighted)),
     Law::always_told(ANSWERED, every_look_up_is_answered),
-    Law::sometimes_told(STANDS_IN, a_replica_answers),
+    Law::sometimes_told(FAILOVER, a_replica_answers),
 ];
 
 const NOT_YET: Holds = Err(Cow::Borrowed("not seen here"));
@@ -76,17 +76,17 @@ fn every_key_has_one_owner(model: &HashRing, state: &State, _: &Bag<'_, Event>) 
     Err(why.into())
 }
 
-/// The lists depend on the members alone, so they are judged once for each list of members.
+/// The preference lists depend only on the members, so they are checked once for each list of members.
 fn lists(model: &HashRing, state: &State, _: &Bag<'_, Event>) -> Holds {
     let placed = model.placed(state);
-    let judged = placed.lists.get_or_init(|| judge_lists(model, &placed));
-    judged.clone().map_err(Cow::Owned)
+    let checked = placed.lists.get_or_init(|| check_lists(model, &placed));
+    checked.clone().map_err(Cow::Owned)
 }
 
-fn judge_lists(model: &HashRing, placed: &Placed) -> Result<(), String> {
+fn check_lists(model: &HashRing, placed: &Placed) -> Result<(), String> {
     let members = placed.strategy.members();
     let keys = model.places().digests();
-    let stride = keys.len().div_ceil(LISTS_JUDGED as usize).max(1);
+    let stride = keys.len().div_ceil(LISTS_CHECKED as usize).max(1);
     let mut list = Vec::new();
     for index in (0..keys.len()).step_by(stride) {
         placed.strategy.preference(keys[index], model.replicas, &mut list);
@@ -105,7 +105,7 @@ pub(super) fn wrong_with(
     members: &Members,
     replicas: u32,
 ) -> Option<&'static str> {
-    // Lists are of a few shards, so that looking each up among those before it is the quickest.
+    // A list has only a few shards, so a linear search for duplicates is fastest.
     let distinct = |values: &[u32]| {
         let is_new = |(at, value): &(usize, &u32)| !values[..*at].contains(value);
         values.iter().enumerate().filter(is_new).count() as u32
@@ -146,16 +146,21 @@ fn moves(facts: &[Fact], cause: Cause) -> Holds {
     }
 }
 
-fn stays_put(model: &HashRing, state: &State, facts: &[Fact], cause: Cause) -> Holds {
+fn moves_only_necessary_keys(
+    model: &HashRing,
+    state: &State,
+    facts: &[Fact],
+    cause: Cause,
+) -> Holds {
     let Some(movement) = movement(facts, cause) else { return Ok(()) };
     let Some(stray) = movement.stray else { return Ok(()) };
-    // All keys are judged. The reason names one that the picture shows, if such a key has strayed too.
+    // All keys are checked. The message prefers a key that the picture shows, if one of those also moved without need.
     let [before, after] = [&movement.before, &movement.after].map(|it| model.places().of(it));
     let shown = examples(model).into_iter().find_map(|key| {
         let digest = model.digest(state, &key);
         let (from, to) = (before.strategy.locate(digest), after.strategy.locate(digest));
-        let is_due = movement.change.removes(from) || movement.change.adds(to);
-        (from != to && !is_due).then_some((key, from, to))
+        let is_necessary = movement.change.removes(from) || movement.change.adds(to);
+        (from != to && !is_necessary).then_some((key, from, to))
     });
     let (key, from, to) = shown.unwrap_or((Key::Nth(stray.key), stray.from, stray.to));
     let (key, from, to) = (model.key_name(&key), model.shard_name(from), model.shard_name(to));
@@ -173,14 +178,14 @@ fn an_owner_answers(_: &HashRing, _: &State, facts: &[Fact]) -> Holds {
 }
 
 fn a_replica_answers(model: &HashRing, after: &State, facts: &[Fact]) -> Holds {
-    let is_stand_in = |fact: &Fact| match fact {
+    let is_failover = |fact: &Fact| match fact {
         Fact::Answered { key, rank: 1.., .. } => {
             let owner = model.preference(after, key).first().copied();
             owner.is_some_and(|owner| !after.cluster.is_alive(owner))
         }
         _ => false,
     };
-    if facts.iter().any(is_stand_in) { Ok(()) } else { NOT_YET }
+    if facts.iter().any(is_failover) { Ok(()) } else { NOT_YET }
 }
 
 fn every_look_up_is_answered(model: &HashRing, _: &State, facts: &[Fact]) -> Holds {

@@ -5,8 +5,8 @@
 //! key. Hash shards and keys to points on a circle, give each key to the first shard clockwise, and
 //! a shard that leaves hands over its own arcs and nothing else (Karger et al., STOC 1997).
 //!
-//! **Who plays**: shards with a weight and a zone; clients, which send random look-ups to the first
-//! living shard on a key's preference list; and you, who add, remove, re-weight, kill and revive.
+//! **Actors**: shards with a weight and a zone; clients, which send random look-ups to the first living shard on a
+//! key's preference list; and you, who add, remove, re-weight, kill and revive shards.
 //!
 //! **What can go wrong**: arcs of random length make uneven load, so each shard stands at many
 //! points; replicas that share a shard or a zone die together, so a preference list skips both; a
@@ -15,8 +15,8 @@
 //! **What to try**: the three servers that become four under modulo hashing, then the same under a
 //! ring; one virtual node, then a thousand; a zone that dies with and without replicas.
 //!
-//! Seven strategies, one file each, stand behind one trait, [`placement::Placement`]. The model is
-//! in [`model`], what follows from a list of members in [`placed`], the sources in the lesson.
+//! Seven strategies, one file each, implement one trait, [`placement::Placement`]. The model is in [`model`], and the
+//! cache of placements in [`placed`]. The lesson lists the sources.
 
 pub mod action;
 mod card;

@@ -28,27 +28,26 @@ pub const CRASHES: Budget = Budget(Budget::FIRST + 1);
 pub const LOOKUPS: Budget = Budget(Budget::FIRST + 2);
 
 /// How long a look-up travels: slow, so that it can be watched.
-const TRAVEL: Delay = Delay::Between(Span::millis(400), Span::millis(900));
+const LATENCY: Delay = Delay::Between(Span::millis(400), Span::millis(900));
 
-/// Look-ups that come by themselves ask for at most so many of the keys, evenly chosen: a search
-/// tries each of them.
+/// Simulated clients look up at most this many keys, evenly sampled, because a search tries each of them.
 pub const ASKED_KEYS_MAX: u32 = 100;
 
 /// Which key the next look-up is for.
 const WHICH_KEY: u8 = 0;
 /// When the next look-up comes.
-const NEXT_ASK: u8 = 1;
+const NEXT_LOOKUP: u8 = 1;
 /// How long a look-up travels.
-const ON_THE_WAY: u8 = 2;
+const LOOKUP_LATENCY: u8 = 2;
 /// Whether another look-up comes at all: always in a run, within a budget in a search.
-const GOES_ON: u8 = 3;
+const HAS_NEXT_LOOKUP: u8 = 3;
 
 /// The parameters. What follows from them is computed once and shared by clones.
 #[derive(Clone, Debug)]
 pub struct HashRing {
     /// How many shards hold each key, if there are as many.
     pub replicas: u32,
-    /// How many zones new shards are dealt to in turn, from 1.
+    /// The number of zones, numbered from 1. New shards are assigned to them round-robin.
     pub zones: u32,
     /// The weights that new shards get.
     pub weights: Weights,
@@ -94,10 +93,10 @@ impl Weights {
 pub struct State {
     /// The shards, and which of them are dead.
     pub cluster: Cluster,
-    /// The key that was typed last: the picture shows its walk.
+    /// The key that was typed last. The picture shows its lookup.
     pub focus: Option<Rc<str>>,
-    /// What the latest changes moved. They tell how the run came here and do not enter equality or
-    /// hash: two ways to the same cluster lead to one state.
+    /// What the latest changes moved. This is history, so equality and hash ignore it: two paths to the same cluster
+    /// lead to one state.
     pub movements: Movements,
 }
 
@@ -125,7 +124,7 @@ pub enum Key {
     Typed(Rc<str>),
 }
 
-/// What happens by itself.
+/// A scheduled event.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Event {
     /// A client looks some key up.
@@ -139,7 +138,7 @@ pub enum Event {
     },
 }
 
-/// What there is to tell about a step.
+/// What happened in a step.
 #[derive(Clone, Debug)]
 pub enum Fact {
     /// Shards joined, left, or got another weight.
@@ -152,7 +151,7 @@ pub enum Fact {
     Refused {
         /// What was asked for.
         action: Action,
-        /// What stands against it.
+        /// Why it was refused.
         why: Refused,
     },
     /// A key was typed; this is its preference list.
@@ -168,18 +167,18 @@ pub enum Fact {
         key: Key,
         /// The shard.
         by: NodeId,
-        /// Its place on the key's preference list: 0 for the owner.
+        /// Its position in the key's preference list: 0 for the owner.
         rank: u32,
-        /// Its keys beside a fair share of them, per mille.
+        /// Its number of keys relative to its fair share, per mille.
         load_permille: u32,
     },
-    /// A look-up reached a shard that is dead or no longer has the key, and went on.
+    /// A look-up reached a shard that is dead or no longer has the key, and was forwarded.
     PassedOn {
         /// The key.
         key: Key,
-        /// Where it had come.
+        /// The shard that it reached.
         from: NodeId,
-        /// Where it goes.
+        /// The shard that it is forwarded to.
         to: NodeId,
     },
     /// No shard on the key's preference list is alive.
@@ -198,7 +197,7 @@ impl HashRing {
         self.places.of(&state.cluster)
     }
 
-    /// What places the keys, and the keys.
+    /// The keys, and the cache of their placements.
     #[must_use]
     pub fn places(&self) -> &Places {
         &self.places
@@ -240,8 +239,8 @@ impl HashRing {
         }
     }
 
-    /// Sends a look-up to the first living shard on its key's preference list: a client knows who
-    /// is dead when it sends, but not who dies while the look-up is on its way.
+    /// Sends a look-up to the first living shard on its key's preference list. The client knows which shards are dead
+    /// when it sends, but the target may die while the look-up is in flight.
     pub(super) fn send(
         &self,
         state: &State,
@@ -257,11 +256,11 @@ impl HashRing {
         if let Some(from) = from {
             cx.tell(Fact::PassedOn { key: key.clone(), from, to });
         }
-        let travel = cx.delay(Draw::next(ON_THE_WAY), TRAVEL);
-        cx.after(travel, Event::Look { key, to });
+        let latency = cx.delay(Draw::next(LOOKUP_LATENCY), LATENCY);
+        cx.after(latency, Event::Look { key, to });
     }
 
-    /// The keys of a shard beside its fair share of them, which goes by its weight, per mille.
+    /// A shard's number of keys relative to its fair share by weight, per mille.
     fn load_permille(&self, state: &State, id: NodeId) -> u32 {
         let (placed, members) = (self.placed(state), state.cluster.members());
         let Some(index) = members.index(id) else { return 0 };
@@ -271,21 +270,21 @@ impl HashRing {
         u32::try_from(own * 1_000 / fair.max(1)).unwrap_or(u32::MAX)
     }
 
-    fn on_ask(&self, state: &State, cx: &mut Cx<'_, Self>) {
-        if !cx.fault(LOOKUPS, Draw::next(GOES_ON), 1, 1) {
+    fn start_lookup(&self, state: &State, cx: &mut Cx<'_, Self>) {
+        if !cx.fault(LOOKUPS, Draw::next(HAS_NEXT_LOOKUP), 1, 1) {
             return;
         }
         let keys = self.places.keys().count();
-        let asked = keys.min(ASKED_KEYS_MAX);
-        let nth = cx.choose(Draw::next(WHICH_KEY), asked);
-        self.send(state, Key::Nth(nth * (keys / asked)), None, cx);
+        let sampled = keys.min(ASKED_KEYS_MAX);
+        let nth = cx.choose(Draw::next(WHICH_KEY), sampled);
+        self.send(state, Key::Nth(nth * (keys / sampled)), None, cx);
         let mean = Span::micros(1_000_000 / u64::from(self.lookups_per_second.max(1)));
         let gap = Delay::Exponential { mean, most: mean * 8 };
-        let gap = cx.delay(Draw::next(NEXT_ASK), gap);
+        let gap = cx.delay(Draw::next(NEXT_LOOKUP), gap);
         cx.after(gap, Event::Ask);
     }
 
-    fn on_look(&self, state: &State, key: Key, to: NodeId, cx: &mut Cx<'_, Self>) {
+    fn on_lookup(&self, state: &State, key: Key, to: NodeId, cx: &mut Cx<'_, Self>) {
         let list = self.preference(state, &key);
         match list.iter().position(|id| *id == to) {
             Some(rank) if state.cluster.is_alive(to) => {
@@ -329,14 +328,14 @@ impl Model for HashRing {
     fn start(&self) -> (State, Vec<(Span, Event)>) {
         let state =
             State { cluster: self.first.clone(), focus: None, movements: Movements::default() };
-        let asks = self.lookups_per_second > 0;
-        (state, asks.then_some((Span::millis(50), Event::Ask)).into_iter().collect())
+        let has_clients = self.lookups_per_second > 0;
+        (state, has_clients.then_some((Span::millis(50), Event::Ask)).into_iter().collect())
     }
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, HashRing>) {
         match event {
-            Event::Ask => self.on_ask(state, cx),
-            Event::Look { key, to } => self.on_look(state, key, to, cx),
+            Event::Ask => self.start_lookup(state, cx),
+            Event::Look { key, to } => self.on_lookup(state, key, to, cx),
         }
     }
 
@@ -354,8 +353,7 @@ impl Model for HashRing {
         self.offer_by_hand(state, out);
     }
 
-    /// Everything that can be read can be asked for: what cannot be done is refused with a fact
-    /// that says why.
+    /// Every action that parses is accepted. An impossible one is then refused with a fact that says why.
     fn accepts(&self, _state: &State, _action: &Action) -> bool {
         true
     }

@@ -1,5 +1,4 @@
-//! What a change of members moved: how many keys, which, how many it had to be, and how many
-//! modulo hashing would have moved.
+//! The keys that a change of members moved, compared with the necessary minimum and with modulo hashing.
 
 use std::rc::Rc;
 
@@ -14,9 +13,9 @@ use super::words;
 /// What kind of change moved the keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cause {
-    /// Shards came.
+    /// Shards joined.
     Joined,
-    /// Shards went.
+    /// Shards left.
     Left,
     /// Shards got another weight.
     Reweighted,
@@ -39,13 +38,13 @@ pub struct Movement {
     /// How many of them had to: their shard left, or they went to one that joined.
     pub had_to: u32,
     /// The share that is expected to move, as numerator and denominator: the least that can, if
-    /// everybody has a fair share before and after ([`Members::expected_moved`]).
+    /// every shard has a fair share before and after ([`Members::expected_moved`]).
     pub expected: (u64, u64),
     /// How many modulo hashing would have moved: the same keys, every shard at weight 1.
     pub modulo_moved: u32,
-    /// The keys a shard before, in the order of the members before.
+    /// The keys per shard before the change, in the order of the old members.
     pub load_before: Load,
-    /// The keys a shard after, in the order of the members after.
+    /// The keys per shard after the change, in the order of the new members.
     pub load_after: Load,
     /// The first key that moved without need: neither off a removed shard nor to an added one.
     pub stray: Option<Move>,
@@ -118,7 +117,7 @@ impl Movement {
         words::share(self.expected.0, self.expected.1)
     }
 
-    /// The keys that moved beside those that were expected to, per mille. `None` where none were.
+    /// The moved keys relative to the expected number, per mille. `None` if no key was expected to move.
     #[must_use]
     pub fn moved_for_need_permille(&self) -> Option<i64> {
         let (part, whole) = self.expected;
@@ -127,7 +126,7 @@ impl Movement {
         (expected > 0).then(|| i64::try_from(moved / expected).unwrap_or(i64::MAX))
     }
 
-    /// The names of the shards that came, went or got another weight.
+    /// The names of the shards that joined, left or got another weight.
     #[must_use]
     pub fn names(&self) -> Vec<String> {
         let (members, ids) = match self.cause() {
@@ -138,11 +137,11 @@ impl Movement {
         shards.map(|shard| shard.name.to_string()).collect()
     }
 
-    /// One sentence: who came or went, what moved, and what was to be expected.
+    /// One sentence: which shards changed, and how many keys moved.
     #[must_use]
     pub fn say(&self) -> String {
         if self.shards() >= COUNTED_FROM {
-            return self.plainly();
+            return self.short_summary();
         }
         // The golden trace has this form.
         format!(
@@ -156,8 +155,8 @@ impl Movement {
         )
     }
 
-    /// Who came or went, and what moved.
-    pub(super) fn plainly(&self) -> String {
+    /// Which shards changed and how many keys moved, without the expected share.
+    pub(super) fn short_summary(&self) -> String {
         format!("{}: {}", self.event(), self.outcome())
     }
 
@@ -197,7 +196,7 @@ fn modulo_moved(before: &Members, after: &Members, keys: &[u64]) -> u32 {
     keys.iter().filter(|&&key| before.locate(key) != after.locate(key)).count() as u32
 }
 
-/// Modulo hashing over these members at weight 1; members that were checked stay valid so.
+/// Modulo hashing over these members, each at weight 1. Valid members stay valid at that weight.
 fn modulo(members: &Members) -> Option<Modulo> {
     let plain = members.shards().iter().map(|shard| Shard { weight: 1, ..shard.clone() });
     Members::new(plain.collect()).and_then(Modulo::new).ok()

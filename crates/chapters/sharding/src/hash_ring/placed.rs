@@ -1,8 +1,7 @@
-//! Where the keys lie: for a list of members, the placement, the owner of every key, and the load.
+//! For a list of members: the placement, the owner of every key, and the load.
 //!
-//! All of it is a function of the members, the strategy's settings and the keys, so a state holds
-//! the members alone, and what follows from them stands on a shelf of bounded size. A state that is
-//! sought again after its entry has gone costs one more computation, not another answer.
+//! All of it is a function of the members, the strategy's settings and the keys. So a state holds only the members, and
+//! the results are kept in an LRU cache of bounded size. An evicted entry is computed again, with the same result.
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -18,20 +17,19 @@ use super::ring::Ring;
 use super::spread::Spread;
 use super::strategy::{Kind, Settings, Strategy};
 
-/// What the shelf may hold, by a count of the large lists alone.
-const SHELF_BYTES: u64 = 64 << 20;
+/// The cache's size limit. Only the large lists are counted.
+const CACHE_BYTES_MAX: u64 = 64 << 20;
 
-/// The shelf keeps as many of the latest entries whatever they take: those before and after a
-/// change, and one more.
-const SHELF_LEAST: usize = 3;
+/// The cache keeps this many of the latest entries whatever their size: those before and after a change, and one more.
+const CACHE_ENTRIES_MIN: usize = 3;
 
-/// The movements that are kept have this many bits, one a key, in all: 16 MiB.
+/// The size limit of the cached movements, which take one bit per key: 16 MiB.
 const MOVEMENTS_BITS: u64 = 1 << 27;
 
-/// The most entries on the shelf: it is searched from end to end.
-const SHELF_MOST: usize = 1_024;
+/// The most entries in the cache. It is small because a lookup is a linear scan.
+const CACHE_ENTRIES_MAX: usize = 1_024;
 
-/// The keys a shard, in the order of [`Members::shards`], and what they amount to.
+/// The number of keys per shard, in the order of [`Members::shards`], and statistics of them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Load {
     /// How many keys each shard owns.
@@ -49,7 +47,7 @@ pub struct Placed {
     pub assignment: Assignment,
     /// How many keys each shard owns.
     pub load: Load,
-    /// What was found wrong with the preference lists, once somebody asked.
+    /// The result of checking the preference lists, computed on first use.
     pub(super) lists: OnceCell<Result<(), String>>,
 }
 
@@ -73,7 +71,7 @@ impl Placed {
     }
 }
 
-/// Computes and keeps what follows from lists of members.
+/// Computes and caches the placement of the keys for each list of members.
 #[derive(Debug)]
 pub struct Places {
     kind: Kind,
@@ -83,13 +81,13 @@ pub struct Places {
     digests: Rc<Vec<u64>>,
     /// Moves the points of a ring; with 0 they follow from the names alone.
     salt: u64,
-    shelf: RefCell<Cache>,
+    cache: RefCell<Cache>,
     /// What changes moved, by the digests of the members before and after: a search makes the same
     /// change from many states.
     movements: RefCell<BTreeMap<(u64, u64), Rc<Movement>>>,
 }
 
-/// What was computed lately, by the digest of its members. The latest used stands last.
+/// An LRU cache of placements, keyed by the digest of the members. The most recently used entry is last.
 #[derive(Debug)]
 struct Cache {
     entries: Vec<(u64, Rc<Placed>)>,
@@ -100,7 +98,7 @@ impl Places {
     /// Places the keys on the first members.
     ///
     /// # Errors
-    /// What the strategy has against these members or settings.
+    /// When the strategy rejects these members or settings.
     pub fn new(
         kind: Kind,
         settings: Settings,
@@ -111,9 +109,9 @@ impl Places {
         let digests = Rc::new(keys.digests(&strategy));
         let placed = Placed::new(strategy.clone(), Assignment::of(&strategy, &digests));
         let entries = vec![(cluster.digest(), Rc::new(placed))];
-        let shelf = RefCell::new(Cache { entries, bytes_max: SHELF_BYTES });
+        let cache = RefCell::new(Cache { entries, bytes_max: CACHE_BYTES_MAX });
         let movements = RefCell::default();
-        Ok(Places { kind, settings, keys, digests, salt: 0, shelf, movements })
+        Ok(Places { kind, settings, keys, digests, salt: 0, cache, movements })
     }
 
     /// The same keys on a ring with other points. Nothing is placed until it is asked for.
@@ -122,7 +120,7 @@ impl Places {
             keys: self.keys.clone(),
             digests: self.digests.clone(),
             salt,
-            shelf: RefCell::new(Cache { entries: Vec::new(), bytes_max: SHELF_BYTES }),
+            cache: RefCell::new(Cache { entries: Vec::new(), bytes_max: CACHE_BYTES_MAX }),
             movements: RefCell::default(),
             ..*self
         }
@@ -134,7 +132,7 @@ impl Places {
         self.kind
     }
 
-    /// What the strategy was told.
+    /// The strategy's settings.
     #[must_use]
     pub fn settings(&self) -> Settings {
         self.settings
@@ -152,10 +150,10 @@ impl Places {
         &self.digests
     }
 
-    /// What follows from the members of a cluster.
+    /// The placement, the owners and the load for the members of a cluster.
     #[must_use]
     pub fn of(&self, cluster: &Cluster) -> Rc<Placed> {
-        let found = self.shelf.borrow_mut().take_down(cluster.digest());
+        let found = self.cache.borrow_mut().get(cluster.digest());
         if let Some(placed) = found {
             return placed;
         }
@@ -167,13 +165,13 @@ impl Places {
         let strategy =
             strategy.expect("members that a change was accepted with can be placed anew");
         let assignment = Assignment::of(&strategy, &self.digests);
-        self.put_up(cluster.digest(), Placed::new(strategy, assignment))
+        self.insert(cluster.digest(), Placed::new(strategy, assignment))
     }
 
-    /// What a change moves, with no more work than it asks for.
+    /// The keys that a change moves. The result is cached.
     ///
     /// # Errors
-    /// What the strategy has against the change.
+    /// When the strategy rejects the change.
     pub fn change(
         &self,
         cluster: &Cluster,
@@ -188,7 +186,7 @@ impl Places {
         let mut strategy = placed_before.strategy.clone();
         strategy.apply(&change)?;
         let assignment = placed_before.assignment.after(&strategy, &self.digests, &change);
-        let placed_after = self.put_up(after.digest(), Placed::new(strategy, assignment));
+        let placed_after = self.insert(after.digest(), Placed::new(strategy, assignment));
         let movement =
             Movement::between(self, (cluster, &placed_before), (&after, &placed_after), change);
         let movement = Rc::new(movement);
@@ -200,7 +198,7 @@ impl Places {
         Ok(movement)
     }
 
-    /// The places on a ring that a shard joins at a chosen point, and what that moves.
+    /// The placement after a shard has joined a ring at a chosen point, and the keys that this moves.
     #[cfg(feature = "view")]
     pub(super) fn joined_at(
         &self,
@@ -213,17 +211,17 @@ impl Places {
         let Strategy::Ring(ring) = self.of(&after).strategy.clone() else { return None };
         let ring = Strategy::Ring(ring.with_point(point));
         let assignment = Assignment::of(&ring, &self.digests);
-        places.shelf.borrow_mut().entries.push((before.digest(), placed_before.clone()));
-        let placed = places.put_up(after.digest(), Placed::new(ring, assignment));
+        places.cache.borrow_mut().entries.push((before.digest(), placed_before.clone()));
+        let placed = places.insert(after.digest(), Placed::new(ring, assignment));
         let movement =
             Movement::between(&places, (before, &placed_before), (&after, &placed), change);
         Some((places, movement))
     }
 
-    /// Another number of virtual nodes under the same members and keys.
+    /// The load of the same members and keys on a ring with another number of virtual nodes.
     ///
     /// # Errors
-    /// What the ring has against it.
+    /// When a ring cannot have so many points.
     pub fn ring_of(&self, members: &Members, virtual_nodes: u32) -> Result<Load, PlacementError> {
         let ring = self.ring(members.clone(), virtual_nodes)?;
         let assignment = Assignment::of(&ring, &self.keys.digests(&ring));
@@ -234,13 +232,13 @@ impl Places {
         Ring::salted(members, virtual_nodes, self.salt).map(Strategy::Ring)
     }
 
-    fn put_up(&self, digest: u64, placed: Placed) -> Rc<Placed> {
-        self.shelf.borrow_mut().put_up(digest, placed, self.settings)
+    fn insert(&self, digest: u64, placed: Placed) -> Rc<Placed> {
+        self.cache.borrow_mut().insert(digest, placed, self.settings)
     }
 }
 
 impl Cache {
-    fn take_down(&mut self, digest: u64) -> Option<Rc<Placed>> {
+    fn get(&mut self, digest: u64) -> Option<Rc<Placed>> {
         let at = self.entries.iter().rposition(|(of, _)| *of == digest)?;
         let last = self.entries.len() - 1;
         if at < last {
@@ -250,20 +248,20 @@ impl Cache {
         Some(self.entries[last].1.clone())
     }
 
-    fn put_up(&mut self, digest: u64, placed: Placed, settings: Settings) -> Rc<Placed> {
+    fn insert(&mut self, digest: u64, placed: Placed, settings: Settings) -> Rc<Placed> {
         let placed = Rc::new(placed);
         let entries = &mut self.entries;
         entries.retain(|(of, _)| *of != digest);
         entries.push((digest, placed.clone()));
         let mut bytes = entries.iter().map(|(_, placed)| placed.bytes(settings)).sum::<u64>();
-        let mut gone = 0;
-        while entries.len() - gone > SHELF_LEAST
-            && (bytes > self.bytes_max || entries.len() - gone > SHELF_MOST)
+        let mut evicted = 0;
+        while entries.len() - evicted > CACHE_ENTRIES_MIN
+            && (bytes > self.bytes_max || entries.len() - evicted > CACHE_ENTRIES_MAX)
         {
-            bytes -= entries[gone].1.bytes(settings);
-            gone += 1;
+            bytes -= entries[evicted].1.bytes(settings);
+            evicted += 1;
         }
-        entries.drain(..gone);
+        entries.drain(..evicted);
         placed
     }
 }
@@ -279,7 +277,7 @@ mod tests {
         let mut cluster = Cluster::new(Members::new(shards.collect()).unwrap());
         let keys = Keys::Generated { seed: 0, count: 500 };
         let places = Places::new(Kind::Ring, Settings::default(), keys, &cluster).unwrap();
-        places.shelf.borrow_mut().bytes_max = 0;
+        places.cache.borrow_mut().bytes_max = 0;
         let (first, first_placed) = (cluster.clone(), places.of(&cluster));
         for id in 1..=5 {
             let change = cluster.members().without(&[id]).unwrap();
@@ -288,7 +286,7 @@ mod tests {
             assert!(Rc::ptr_eq(&movement, &again), "a movement is computed once");
             cluster = cluster.after(&change);
             assert_eq!(places.of(&cluster).load, movement.load_after);
-            assert!(places.shelf.borrow().entries.len() <= SHELF_LEAST);
+            assert!(places.cache.borrow().entries.len() <= CACHE_ENTRIES_MIN);
         }
         let again = places.of(&first);
         assert!(!Rc::ptr_eq(&again, &first_placed), "the first had left the shelf");

@@ -1,5 +1,5 @@
-//! Named recipes. Each cue names the step that is due at its instant under the preset's seed, so
-//! that no event in flight is held back by a user action; a test checks this.
+//! The presets. Each cue names the step that is due at its time under the preset's seed, so that no user action delays
+//! an event in flight. A test checks this.
 
 lab_kit::presets! { super::card::KNOBS;
     "eight-on-a-ring", "Eight on a ring", "virtual-nodes=16&seed=7",

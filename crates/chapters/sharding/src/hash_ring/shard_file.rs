@@ -9,7 +9,7 @@ use super::members::{Members, PlacementError, SHARDS_MAX, Shard, WEIGHT_MAX};
 use tables::number::{self, ONE};
 use tables::{Choice, Column, Kind, Separator, Table, Text, Wanted, quoted};
 
-/// What is looked for in a table of shards.
+/// The columns to find in a table of shards.
 pub const WANTED: Wanted = Wanted {
     kind: Kind::Ordered,
     columns: &[
@@ -52,7 +52,7 @@ pub enum BadShards {
         /// How many cells it has.
         cells: u64,
     },
-    /// A name that is missing, too long, no text, or longer than a line.
+    /// A name that is missing, too long, not UTF-8, or on several lines.
     #[error("the name on line {line} must be one line of UTF-8, 1 to {NAME_BYTES_MAX} bytes")]
     Name {
         /// The line.
@@ -84,12 +84,12 @@ pub fn read(bytes: &[u8]) -> Result<Members, BadShards> {
     Ok(members(&Table::of(&text, &WANTED, &Choice::default()))?.0)
 }
 
-/// The shards of a table that was made for [`WANTED`], and what was taken for what.
+/// The shards of a table that was made for [`WANTED`], and a description of how its columns were read.
 ///
 /// # Errors
 /// The sentence names the line, what was wrong there, and what would be right.
 pub fn of_table(table: &Table) -> Result<(Members, String), String> {
-    table.check().map_err(|doubt| doubt.to_string())?;
+    table.check().map_err(|error| error.to_string())?;
     for row in table.rows().take(20).filter(|_| !table.choice.is_verbatim) {
         let name = table.cell(&row, 0).unwrap_or_default();
         if name.contains("weight=") || name.ends_with('{') || name.starts_with("- ") {

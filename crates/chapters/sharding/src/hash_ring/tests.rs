@@ -3,7 +3,7 @@
 use kernel::{Deed, Recipe, Run, Time, Verdict};
 
 use super::comparison::{self, Spreading};
-use super::laws::{ANSWERED, WHEN_JOINING, WHEN_LEAVING, WHEN_WEIGHED};
+use super::laws::{ANSWERED, WHEN_JOINING, WHEN_LEAVING, WHEN_REWEIGHTED};
 use super::members::{Members, Shard};
 use super::movement::Cause;
 use super::{HashRing, laws};
@@ -154,7 +154,7 @@ fn strategies_move_what_they_must() {
 #[test]
 fn a_new_weight_moves_keys_to_its_shard_alone() {
     let run = after(&[], &["weight:2:3"]);
-    assert_eq!(verdict(&run, WHEN_WEIGHED), Verdict::Holds);
+    assert_eq!(verdict(&run, WHEN_REWEIGHTED), Verdict::Holds);
     assert_eq!(verdict(&run, "A new weight moves keys"), Verdict::Seen(1));
     let movement = LAB.look(&run, |_, state| state.movements[0].clone());
     assert_eq!(movement.cause(), Cause::Reweighted);

@@ -22,7 +22,10 @@ pub(super) const TRIALS: &[Trial] = &[
     AllSeen,
     Breaks("strategy=modulo&keys=100&lookups=0&seed=7&cues=Sremove-shard%3A3", laws::WHEN_LEAVING),
     // Ketama gives each shard its share of all points, so one weight changes the points of the others.
-    Breaks("strategy=ketama&keys=1000&lookups=0&seed=7&cues=Sweight%3A2%3A3", laws::WHEN_WEIGHED),
+    Breaks(
+        "strategy=ketama&keys=1000&lookups=0&seed=7&cues=Sweight%3A2%3A3",
+        laws::WHEN_REWEIGHTED,
+    ),
     Trial::Formulas("luck", "spread", 100),
     spread("100-virtual-nodes&points=seed", 10.0),
     spread("1000-virtual-nodes&points=seed", 3.2),

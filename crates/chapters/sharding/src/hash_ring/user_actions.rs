@@ -13,7 +13,7 @@ use super::movement::MOVEMENTS_KEPT;
 use super::strategy::Kind;
 
 /// Which shards leave.
-const WHO_LEAVES: u8 = 4;
+const WHICH_SHARD_LEAVES: u8 = 4;
 
 /// With at most this many shards the menu names each one; above it only numbers and zones.
 const NAMED_IN_MENU: u32 = 16;
@@ -62,7 +62,7 @@ impl HashRing {
         }
         if cluster.members().zones() > 1 {
             let zones = cluster.alive().filter_map(|id| cluster.members().get(id));
-            // Put in one by one: collecting would bring a sort along.
+            // `extend` inserts one by one. `collect` would add the code of a sort to the binary.
             let mut distinct = BTreeSet::new();
             distinct.extend(zones.map(|shard| shard.zone));
             out.extend(distinct.into_iter().take(ZONES_IN_MENU).map(Action::KillZone));
@@ -74,7 +74,7 @@ impl HashRing {
         self.first.members().count() > LARGE
     }
 
-    /// What a user is offered beside the menu.
+    /// The actions that a user is offered in addition to the menu.
     pub(super) fn offer_by_hand(&self, state: &State, out: &mut Vec<Action>) {
         let count = state.cluster.members().count();
         if self.is_large() {
@@ -84,7 +84,7 @@ impl HashRing {
         out.extend((2..=NAMED_IN_MENU).contains(&count).then_some(Action::Remove(1)));
     }
 
-    /// Does an action, or says what stands against it; then nothing has changed.
+    /// Applies an action. On an error, the state is unchanged.
     pub(super) fn act(
         &self,
         state: &mut State,
@@ -166,7 +166,7 @@ impl HashRing {
         Ok(cluster.members().with(&shards.collect::<Vec<_>>())?)
     }
 
-    /// Who leaves: chosen one by one from those that are left; with jump hashing, the last.
+    /// The shards that leave: random ones, or the last ones with jump hashing.
     fn leaving(
         &self,
         cluster: &Cluster,
@@ -184,8 +184,8 @@ impl HashRing {
         if self.places.kind() == Kind::Jump {
             return Ok(ids.split_off((members - count) as usize));
         }
-        let mut draw = |left| cx.choose(Draw::next(WHO_LEAVES), left) as usize;
-        Ok((0..count).map(|gone| ids.swap_remove(draw(members - gone))).collect())
+        let mut draw = |left| cx.choose(Draw::next(WHICH_SHARD_LEAVES), left) as usize;
+        Ok((0..count).map(|removed| ids.swap_remove(draw(members - removed))).collect())
     }
 
     fn change(

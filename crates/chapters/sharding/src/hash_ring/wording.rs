@@ -153,7 +153,7 @@ pub(super) fn summary(model: &HashRing, state: &State) -> String {
         0 => String::new(),
         n => format!(", {} of them dead", words::count(n)),
     };
-    let moved = state.movements.last().map(|movement| format!(" {}.", movement.plainly()));
+    let moved = state.movements.last().map(|movement| format!(" {}.", movement.short_summary()));
     format!(
         "{} on {}{dead}, placed by {}. {fullest}.{}",
         words::things(load.spread.keys, "key", "keys"),

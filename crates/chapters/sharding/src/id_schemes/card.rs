@@ -2,7 +2,7 @@
 
 use super::model::{Action, IdSchemes, Node, Trouble};
 use super::state::State;
-use super::{formulas, guide, knobs, lesson, metrics, presets, telling, trials};
+use super::{formulas, guide, knobs, lesson, metrics, presets, trials, words};
 use kernel::sweep::Length;
 use kernel::{Knob, Span, Stop, Time};
 use lab_kit::check::Trial;
@@ -87,6 +87,6 @@ impl Lab for IdSchemes {
     }
 
     fn summary(&self, state: &State) -> String {
-        telling::summary(state)
+        words::summary(state)
     }
 }

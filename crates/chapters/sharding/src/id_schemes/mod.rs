@@ -38,12 +38,12 @@ mod server;
 pub mod state;
 mod steps;
 mod stride;
-mod telling;
 #[cfg(test)]
 mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+mod words;
 
 mod lesson {
     lab_kit::include_lesson!("src/id_schemes/lesson.md");

@@ -6,7 +6,7 @@ use super::scheme::{Scheme, Set};
 use super::server::{Job, Server};
 use super::state::{Open, Remembered, State, Writer};
 use super::stride::Shard;
-use super::{laws, metrics, score, telling};
+use super::{laws, metrics, score, words};
 use kernel::chart::{Place, Sign, Standing};
 use kernel::{
     Allowance, Aside, Budget, Class, Cx, Delay, Draw, Figure, Lane, Law, Metric, Model, Said,
@@ -403,19 +403,19 @@ impl Model for IdSchemes {
     }
 
     fn say(&self, fact: &Fact) -> Said {
-        telling::say(fact)
+        words::say(fact)
     }
 
     fn name_event(&self, event: &Event) -> String {
-        telling::event(event)
+        words::event(event)
     }
 
     fn name_action(&self, action: &Action) -> String {
-        telling::action(action)
+        words::action(action)
     }
 
     fn write_action(&self, action: &Action) -> String {
-        telling::write(action)
+        words::write(action)
     }
 
     fn figures(&self, state: &State) -> Vec<Figure> {
@@ -423,7 +423,7 @@ impl Model for IdSchemes {
     }
 
     fn nodes(&self, state: &State) -> Vec<String> {
-        telling::nodes(state)
+        words::nodes(state)
     }
 
     fn standing(&self, state: &State, node: u8) -> Standing {
@@ -450,11 +450,11 @@ impl Model for IdSchemes {
     }
 
     fn caption(&self, event: &Event) -> String {
-        telling::caption(event)
+        words::caption(event)
     }
 
     fn sign(&self, fact: &Fact) -> Option<Sign> {
-        telling::sign(fact)
+        words::sign(fact)
     }
 }
 

@@ -3,7 +3,7 @@
 use super::model::{Action, Fact, Given, IdSchemes, Node, Trouble};
 use super::scheme::Scheme;
 use super::state::State;
-use super::telling;
+use super::words;
 use kernel::{Frame, Machine, Span, Tone};
 use lab_kit::measure::numbers::{duration, list};
 use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
@@ -17,8 +17,8 @@ fn fault(script: &mut Script) -> Option<String> {
     let state = script.frame::<IdSchemes>()?.state;
     let up = || (0..).zip(&state.writers).filter(|(_, it)| it.is_up);
     let (writer, _) = up().find(|(_, it)| it.stock.left() > 0).or_else(|| up().next())?;
-    let request = telling::write(&Action::Request(writer));
-    let crash = |node| telling::write(&Action::Break(Trouble::Down(node)));
+    let request = words::write(&Action::Request(writer));
+    let crash = |node| words::write(&Action::Break(Trouble::Down(node)));
     if state.is_centre_up {
         script.act(&crash(Node::Centre))?;
         script.act(&request)?;
@@ -41,14 +41,14 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         }
         // A repair that comes by itself must not hide the harm.
         (Fact::Mended(_), Some(request)) if !request.failed.is_empty() => {
-            let (names, mended) = (names(request.failed.into_iter()), telling::say(newest).text);
+            let (names, mended) = (names(request.failed.into_iter()), words::say(newest).text);
             Outcome::new(
                 Tone::Wait,
                 &format!("Request {number} got no id from {names}. Since then, {mended}."),
             )
         }
         (Fact::Broke(_) | Fact::Mended(_) | Fact::ShardAdded(..), _) | (_, None) => {
-            return Some(Outcome::of_change(&telling::say(newest), "Get an id."));
+            return Some(Outcome::of_change(&words::say(newest), "Get an id."));
         }
         (_, Some(request)) => request.outcome(frame.state),
     };

@@ -4,7 +4,7 @@ use std::fmt;
 
 /// What a person may do. The text forms are `jump:0:-2`, `set:0:-300`, `drift:0:60`, `freeze:0`,
 /// `thaw:0`, `sync:0`, `slew:0`, `crash:0`, `restart:0`, `number:1:0`, `ask:0`, `load:40` and
-/// `burst:5000`. In all but the last two, the first number is the worker's place, counted from 0.
+/// `burst:5000`. In all but the last two, the first number is the worker's index, counted from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Action {
     /// The worker's clock jumps ahead by so many ticks, or back.
@@ -25,7 +25,7 @@ pub enum Action {
     Crash(u8),
     /// The worker is up again.
     Restart(u8),
-    /// The worker is given this number, by mistake or to mend one.
+    /// The worker gets this worker id, by mistake or to fix a mistake.
     Number(u8, u8),
     /// A client requests an id from this worker, now.
     Ask(u8),
@@ -43,13 +43,13 @@ impl Action {
         Action::Load(BURST | u32::from(size))
     }
 
-    /// That size, where this is a burst.
+    /// The size of the burst, if this action is one.
     pub(super) fn burst_size(self) -> Option<u16> {
         let Action::Load(load) = self else { return None };
         u16::try_from(load.checked_sub(BURST)?).ok()
     }
 
-    /// Reads the text form; `None` where it is none.
+    /// Parses the text form. Returns `None` if the text is invalid.
     pub fn read(text: &str) -> Option<Action> {
         let (verb, rest) = text.split_once(':')?;
         match verb {

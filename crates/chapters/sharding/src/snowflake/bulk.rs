@@ -1,37 +1,36 @@
-//! A worker as a queue that is served in bulk: at the beginning of each tick as many ids as its
-//! sequence has are there at once, and go to the requests that wait or arrive.
+//! A worker as a queue with bulk service. At the start of each tick, all ids of the sequence become available, and go
+//! to the requests that wait or arrive.
 //!
-//! Requests come at random, as a Poisson process. How many wait when a tick begins is a Markov chain;
-//! everything else follows from where it settles.
+//! Requests arrive as a Poisson process. The queue length at the start of a tick is a Markov chain. All results follow
+//! from its stationary distribution.
 //!
 //! Source: N. T. J. Bailey, “On queueing processes with bulk service”, Journal of the Royal
 //! Statistical Society B 16(1), 1954. There no request is served between two services; here a
 //! request that arrives while ids are left gets one at once.
 
-/// How many steps of the chain are taken at most until it settles.
-const STEPS: usize = 20_000;
-/// How little a step changes once it has settled.
-const SETTLED: f64 = 1e-13;
+/// The most iterations in the search for the stationary distribution.
+const ITERATIONS_MAX: usize = 20_000;
+/// The distribution has converged when an iteration changes it by less than this.
+const TOLERANCE: f64 = 1e-13;
 
-/// Means of a worker that has settled, by tick.
+/// Means per tick of a worker in the steady state.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Ticks {
     /// Ids made.
     pub made: f64,
-    /// Requests that find no room.
+    /// Requests that find the queue full.
     pub lost: f64,
     /// The share of ticks in which a stall begins.
     pub stalls: f64,
-    /// The share of time in which no id is left in the tick and somebody has asked for one.
+    /// The share of time in which a request has found the tick's ids used up.
     pub stalled: f64,
     /// The share of ticks in which any id is made.
     pub used: f64,
 }
 
-/// The probability of each number of arrivals from nought up, if `mean` are expected, and of more
-/// than `most` as the last entry.
+/// The Poisson distribution with this `mean`, from zero to `most` arrivals. The last entry is the probability of more.
 fn poisson(mean: f64, most: usize) -> Vec<f64> {
-    // From the likeliest number outward, so that nothing underflows; the sum is then brought to one.
+    // Computed from the mode outward, so that nothing underflows, and then normalised.
     let mode = mean as usize;
     let mut weights = vec![0.0; mode + 1];
     weights[mode] = 1.0_f64;
@@ -49,25 +48,25 @@ fn poisson(mean: f64, most: usize) -> Vec<f64> {
     weights.iter().map(|weight| weight / total).collect()
 }
 
-/// A worker with `per_tick` ids a tick and `room` for those that wait, of whom `arrivals` ask in a
-/// tick on average.
+/// The steady state of a worker with `per_tick` ids per tick, a queue limit of `room`, and `arrivals` requests per tick
+/// on average.
 pub fn settle(arrivals: f64, per_tick: usize, room: usize) -> Ticks {
-    // More ids than ever asked for in a tick are as good as so many.
+    // Ids beyond the largest likely demand make no difference, so the number is capped.
     let likely = (arrivals * 2.0) as usize + 64 + room;
     let per_tick = per_tick.min(likely);
-    let come = poisson(arrivals, per_tick + room);
-    // The probability that at least so many come.
-    let mut tail = vec![0.0; come.len() + 1];
-    for number in (0..come.len()).rev() {
-        tail[number] = tail[number + 1] + come[number];
+    let arrival_pmf = poisson(arrivals, per_tick + room);
+    // `tail[n]` is the probability of at least n arrivals.
+    let mut tail = vec![0.0; arrival_pmf.len() + 1];
+    for number in (0..arrival_pmf.len()).rev() {
+        tail[number] = tail[number + 1] + arrival_pmf[number];
     }
     let mut waiting = vec![0.0; room + 1];
     waiting[0] = 1.0;
-    for _ in 0..STEPS {
-        let next = step(&waiting, &come, &tail, per_tick);
+    for _ in 0..ITERATIONS_MAX {
+        let next = step(&waiting, &arrival_pmf, &tail, per_tick);
         let changed: f64 = next.iter().zip(&waiting).map(|(new, old)| (new - old).abs()).sum();
         waiting = next;
-        if changed < SETTLED {
+        if changed < TOLERANCE {
             break;
         }
     }
@@ -76,7 +75,7 @@ pub fn settle(arrivals: f64, per_tick: usize, room: usize) -> Ticks {
 
 /// The queue length at the start of the next tick: waiting and arriving requests that get no id in
 /// this tick, as far as the queue has room.
-fn step(waiting: &[f64], come: &[f64], tail: &[f64], per_tick: usize) -> Vec<f64> {
+fn step(waiting: &[f64], arrival_pmf: &[f64], tail: &[f64], per_tick: usize) -> Vec<f64> {
     let room = waiting.len() - 1;
     let mut next = vec![0.0; room + 1];
     for (before, share) in waiting.iter().enumerate() {
@@ -85,7 +84,7 @@ fn step(waiting: &[f64], come: &[f64], tail: &[f64], per_tick: usize) -> Vec<f64
             let probability = match more {
                 _ if still + more == room => tail[if more == 0 { 0 } else { left + more }],
                 0 => tail[0] - tail[left + 1],
-                _ => come[left + more],
+                _ => arrival_pmf[left + more],
             };
             *next += share * probability;
         }
@@ -97,8 +96,8 @@ fn means(waiting: &[f64], tail: &[f64], (arrivals, per_tick): (f64, usize)) -> T
     let mut all = Ticks { made: 0.0, lost: 0.0, stalls: 0.0, stalled: 0.0, used: 0.0 };
     for (before, share) in waiting.iter().enumerate() {
         let left = per_tick.saturating_sub(before);
-        // Of those that come, the n-th has an id where at least n come; the area under the number of
-        // those that came early enough gives the time until the sequence is exhausted.
+        // While ids are left, the n-th arrival gets one, and it occurs with probability `tail[n]`. The same sum with
+        // one more term, divided by the rate, is the mean share of the tick before a request finds no id.
         let at_once: f64 = tail[1..=left].iter().sum();
         let idle: f64 = tail[1..=left + 1].iter().sum();
         let is_stalled = before > per_tick;
@@ -135,10 +134,10 @@ mod tests {
     /// With no room the ticks know nothing of each other.
     #[test]
     fn without_room_it_is_a_poisson_number_cut_at_the_sequence() {
-        let (ticks, come) = (settle(3.0, 4, 0), poisson(3.0, 4));
-        let made: f64 = (0..=5).map(|n| come[n] * n.min(4) as f64).sum();
+        let (ticks, arrival_pmf) = (settle(3.0, 4, 0), poisson(3.0, 4));
+        let made: f64 = (0..=5).map(|n| arrival_pmf[n] * n.min(4) as f64).sum();
         assert!(is_near(ticks.made, made) && is_near(ticks.lost, 3.0 - made));
-        assert!(is_near(ticks.stalls, come[5]) && is_near(ticks.used, 1.0 - come[0]));
+        assert!(is_near(ticks.stalls, arrival_pmf[5]) && is_near(ticks.used, 1.0 - arrival_pmf[0]));
     }
 
     #[test]

@@ -1,20 +1,19 @@
 //! A worker's clock: right, early or late, running fast or slow, being slewed, or stopped.
 //!
-//! Its reading is a pure function of true time, so nothing happens while a clock runs. No clock is
-//! ever off by more than a bound: one that would be is held there. That keeps every search finite,
-//! and lets the laws say how far apart two clocks can be.
+//! Its reading is a pure function of true time, so a running clock needs no events. Its error is clamped to a bound.
+//! That keeps every search finite, and lets the laws say how far apart two clocks can be.
 
 use kernel::{Span, Time};
 
-/// What a clock reads: the span since the earliest reading that any clock has at the start of a run.
-/// A right clock reads true time and the bound.
+/// What a clock reads: the time since the earliest reading that any clock can have at the start of a run. So a correct
+/// clock reads true time plus the bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Reading(pub Time);
 
 /// How a clock runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Pace {
-    /// As true time does.
+    /// At the correct rate.
     Steady,
     /// Too fast or too slow.
     Drifting {
@@ -28,7 +27,7 @@ pub enum Pace {
         /// Since when.
         since: Time,
     },
-    /// Not at all.
+    /// Stopped.
     Frozen {
         /// Since when.
         since: Time,
@@ -51,13 +50,13 @@ pub const DRIFT_PERMILLE_MAX: i16 = 500;
 /// `maxslewrate` that chrony has by default.
 const SLEW_PARTS: i64 = 12;
 
-/// Ages are cut here, so that no product overflows: 11 days.
+/// Elapsed times are capped at 11 days, so that no product overflows.
 const AGE_US_MAX: u64 = 1_000_000_000_000;
 
 impl Clock {
     /// A clock that is off by so much from the start, and runs as true time does.
     pub fn off_by(error_us: i64, bound: Span) -> Clock {
-        Clock { error_us: within(error_us, bound), pace: Pace::Steady }
+        Clock { error_us: clamp_error(error_us, bound), pace: Pace::Steady }
     }
 
     /// Whether it is right and stays so.
@@ -84,7 +83,7 @@ impl Clock {
             }
             Pace::Frozen { since } => self.error_us - age(since),
         };
-        within(error, bound)
+        clamp_error(error, bound)
     }
 
     /// What it reads.
@@ -93,10 +92,10 @@ impl Clock {
         Reading(Time::from_micros(right.saturating_add_signed(self.error_us(now, bound))))
     }
 
-    /// How long it takes until it reads this, if nobody touches it; at least a microsecond.
+    /// The time until the clock reads `wanted`, unless it is changed before. At least a microsecond.
     pub fn until(&self, wanted: Reading, now: Time, bound: Span) -> Span {
         let gap = wanted.0.since(self.reading(now, bound).0).as_micros();
-        // A right clock takes this long, one at either bound that much less or more.
+        // The wait of a correct clock, and of clocks that are ahead or behind by the whole bound.
         let right = wanted.0.since(now + bound).as_micros();
         let first = wanted.0.since(now + bound + bound).as_micros();
         let last = wanted.0.since(now).as_micros();
@@ -129,18 +128,18 @@ impl Clock {
         self.begin(self.error_us(now, bound), pace, now, bound);
     }
 
-    /// Writes the clock in the one way that stands for what it will read: one that is held at the
-    /// bound, or has been slewed right, no longer shows for how long.
+    /// Normalises the clock for the comparison of states. A clock that is clamped at the bound, or whose slew has
+    /// finished, forgets when that happened.
     pub fn settle(&mut self, now: Time, bound: Span) {
         let error = self.error_us(now, bound);
-        let is_held = error.unsigned_abs() >= bound.as_micros();
+        let is_clamped = error.unsigned_abs() >= bound.as_micros();
         match self.pace {
             Pace::Steady => {}
             Pace::Slewed { .. } if error == 0 => self.begin(0, Pace::Steady, now, bound),
             Pace::Slewed { .. } => {}
             Pace::Frozen { .. } => self.begin(error, self.pace, now, bound),
             Pace::Drifting { permille, .. } => {
-                if is_held && (permille > 0) == (error > 0) {
+                if is_clamped && (permille > 0) == (error > 0) {
                     self.begin(error, self.pace, now, bound);
                 }
             }
@@ -149,7 +148,7 @@ impl Clock {
 
     fn begin(&mut self, error_us: i64, pace: Pace, now: Time, bound: Span) {
         let since = now;
-        self.error_us = within(error_us, bound);
+        self.error_us = clamp_error(error_us, bound);
         self.pace = match pace {
             Pace::Drifting { permille: 0, .. } | Pace::Steady => Pace::Steady,
             Pace::Drifting { permille, .. } => Pace::Drifting { since, permille },
@@ -160,8 +159,8 @@ impl Clock {
     }
 }
 
-/// An error within the bound.
-fn within(error_us: i64, bound: Span) -> i64 {
+/// Clamps an error to the bound.
+fn clamp_error(error_us: i64, bound: Span) -> i64 {
     let bound = i64::try_from(bound.as_micros()).unwrap_or(i64::MAX);
     error_us.clamp(-bound, bound)
 }

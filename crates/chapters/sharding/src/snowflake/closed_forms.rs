@@ -23,14 +23,14 @@ const KINGMAN: Source = Source {
 
 const BULK: &str = "M/D/1 with bulk service and a finite queue";
 
-const SERVED: &[&str] = &[
+const BULK_ASSUMPTIONS: &[&str] = &[
     "Requests come at random (a Poisson process), and each goes to a random worker.",
     "No gap between two requests is longer than eight times the mean: one in 2,981 would be.",
     "Clocks run at the right speed. How far they are off does not matter.",
     "The beginning of the run no longer matters.",
 ];
 
-const ORDERED: &[&str] = &[
+const ORDER_ASSUMPTIONS: &[&str] = &[
     "Requests come at random (a Poisson process), and each goes to a random worker.",
     "Clocks may differ but run at the right speed, and no tick runs out of ids.",
     "The worker id comes after the timestamp and before the sequence.",
@@ -40,34 +40,34 @@ const ORDERED: &[&str] = &[
 type Value = fn(&[i64]) -> Result<f64, Cow<'static, str>>;
 
 pub(super) const FORMULAS: &[Formula] = &[
-    bulk("ids", "ids made", |k| served(k, |model, ticks| ticks.made * per_second(model))),
+    bulk("ids", "ids made", |k| steady_state(k, |model, ticks| ticks.made * per_second(model))),
     bulk("turned_away", "requests that find the queue full", |k| {
-        served(k, |model, ticks| ticks.lost * per_second(model))
+        steady_state(k, |model, ticks| ticks.lost * per_second(model))
     }),
     bulk("exhausted", "the stalls that begin", |k| {
-        served(k, |model, ticks| ticks.stalls * per_second(model))
+        steady_state(k, |model, ticks| ticks.stalls * per_second(model))
     }),
     bulk("stalled_workers", "the mean number of stalled workers", |k| {
-        served(k, |model, ticks| ticks.stalled * f64::from(model.workers))
+        steady_state(k, |model, ticks| ticks.stalled * f64::from(model.workers))
     }),
     bulk("fill", "the mean number of ids that a worker makes in a tick, if any", |k| {
-        served(k, |_, ticks| ticks.made / ticks.used)
+        steady_state(k, |_, ticks| ticks.made / ticks.used)
     }),
     Formula {
         metric: "out_of_order",
         name: "Poisson arrivals with clock skew",
         gives: "the share of ids that are smaller than one made before",
-        assumptions: ORDERED,
+        assumptions: ORDER_ASSUMPTIONS,
         source: KINGMAN,
         value: out_of_order,
     },
 ];
 
 const fn bulk(metric: &'static str, gives: &'static str, value: Value) -> Formula {
-    Formula { metric, name: BULK, gives, assumptions: SERVED, source: BAILEY, value }
+    Formula { metric, name: BULK, gives, assumptions: BULK_ASSUMPTIONS, source: BAILEY, value }
 }
 
-/// The model of these knobs, or the sentence that refuses them.
+/// The model of these knobs, or an error message.
 fn model(knobs: &[i64]) -> Result<Snowflake, String> {
     let model =
         build(knobs).map_err(|why| format!("These parameters do not fit together: {why}."))?;
@@ -89,7 +89,7 @@ fn arrivals(model: &Snowflake) -> f64 {
     tick_us / f64::from(gap_us) / f64::from(model.workers)
 }
 
-fn served(knobs: &[i64], of: fn(&Snowflake, Ticks) -> f64) -> Result<f64, Cow<'static, str>> {
+fn steady_state(knobs: &[i64], of: fn(&Snowflake, Ticks) -> f64) -> Result<f64, Cow<'static, str>> {
     let model = model(knobs)?;
     if model.drift_permille != 0 && model.workers > 1 {
         return Err(

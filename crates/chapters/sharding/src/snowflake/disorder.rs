@@ -1,12 +1,11 @@
 //! How far the order of the ids is from the order in which they were made, measured.
 //!
-//! A sequence is k-sorted where nothing stands more than `k` places before something smaller (Altman
-//! and Igarashi, 1989). The least such `k` is its radius, or `Dis` in the survey of Estivill-Castro
-//! and Wood (1992).
+//! A sequence is k-sorted if no element is more than `k` positions before a smaller one (Altman and Igarashi, 1989).
+//! The least such `k` is its radius, or `Dis` in the survey of Estivill-Castro and Wood (1992).
 
 use std::collections::VecDeque;
 
-/// How many ids are looked back: what lies further back than that is not seen.
+/// How many recent ids a new id is compared with. Older ids are ignored.
 pub const WINDOW: usize = 1_024;
 
 /// The ids that were made last, in the order in which they were made.
@@ -16,19 +15,19 @@ pub struct Disorder {
     greatest: u64,
 }
 
-/// Where an id stands among those that were made before it.
+/// How far an id is out of order with the ids before it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Late {
     /// How many of the last 1,024 before it are larger.
     pub larger: u32,
-    /// How many places before it the first of these stands; nought where there is none.
+    /// The distance to the first of these, or zero if there is none.
     pub distance: u32,
 }
 
 impl Disorder {
-    /// The next id that was made.
+    /// Records a new id, and returns how far it is out of order.
     pub fn note(&mut self, id: u64) -> Late {
-        let late = if self.greatest > id { self.look_back(id) } else { Late::default() };
+        let late = if self.greatest > id { self.scan_window(id) } else { Late::default() };
         self.greatest = self.greatest.max(id);
         if self.recent.len() == WINDOW {
             self.recent.pop_front();
@@ -37,7 +36,7 @@ impl Disorder {
         late
     }
 
-    fn look_back(&self, id: u64) -> Late {
+    fn scan_window(&self, id: u64) -> Late {
         let is_larger = |earlier: &u64| *earlier > id;
         let first = self.recent.iter().position(is_larger);
         let distance = first.map_or(0, |first| self.recent.len() - first) as u32;

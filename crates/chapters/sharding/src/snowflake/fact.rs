@@ -1,4 +1,4 @@
-//! What there is to tell about a step.
+//! What happened in a step.
 
 use super::layout::Parts;
 use super::worker::{Stall, Stamp};
@@ -11,28 +11,28 @@ pub struct IssuedId {
     pub worker: u8,
     /// The id.
     pub id: u64,
-    /// What it holds.
+    /// Its fields.
     pub parts: Parts,
     /// The greatest tick and sequence that the worker had made before.
     pub before: Option<Stamp>,
-    /// The same, of this one.
+    /// The tick and sequence of this id.
     pub stamp: Stamp,
-    /// Which worker had made the very same id.
+    /// If the id is a duplicate, the worker that made it before.
     pub twin: Option<u8>,
-    /// By how many microseconds its instant is ahead of true time; behind where that is negative.
+    /// By how many microseconds its timestamp is ahead of true time. Negative if it is behind.
     pub ahead_us: i64,
-    /// By how many microseconds the worker's clock was.
+    /// By how many microseconds the worker's clock was ahead of true time.
     pub error_us: i64,
-    /// How far its instant is before that of an id that was made earlier.
+    /// How far its timestamp is behind that of an earlier id, if it is.
     pub late: Option<Lateness>,
     /// How many of the last 1,024 ids before it are larger. In a search this is not counted.
     pub larger: u32,
-    /// How many places before it the first of these stands. In a search this is not counted.
+    /// The distance to the first of these. In a search this is not counted.
     pub distance: u32,
     /// How long its request waited. In a search this is not measured.
     pub waited: Span,
-    /// Where it begins a tick: how many ids the worker had made in the last one. In a search this is
-    /// not counted.
+    /// For the first id of a tick: how many ids the worker made in the last tick that it used. In a search this is not
+    /// counted.
     pub filled: Option<u32>,
     /// How many requests wait now, at all workers.
     pub waiting: u32,
@@ -40,19 +40,18 @@ pub struct IssuedId {
     pub spread_us: u64,
 }
 
-/// An id's instant is before that of one that was made earlier.
+/// An id's timestamp is smaller than that of an earlier id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lateness {
     /// By which worker the earlier one was made.
     pub behind: u8,
     /// By how many microseconds.
     pub late_us: u64,
-    /// It has to be by fewer microseconds than this, as the two clocks were when the two ids were
-    /// made.
+    /// The exclusive limit of `late_us`, given the errors of the two clocks when the two ids were made.
     pub allowed_us: i64,
 }
 
-/// How a clock was touched.
+/// How a clock was changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClockChange {
     /// It jumped by so many microseconds.
@@ -69,7 +68,7 @@ pub enum ClockChange {
     Slews,
 }
 
-/// What there is to tell about a step.
+/// What happened in a step.
 #[derive(Clone, Copy, Debug)]
 pub enum Fact {
     /// A worker made an id.
@@ -81,7 +80,7 @@ pub enum Fact {
         /// How many wait now, at all workers.
         waiting: u32,
     },
-    /// A worker makes no ids for now, or for another reason than before.
+    /// A worker has stalled, or the reason for its stall has changed.
     Stalled {
         /// Which worker.
         worker: u8,
@@ -102,7 +101,7 @@ pub enum Fact {
         /// By how many ticks.
         behind: u64,
     },
-    /// A request was turned away: too many wait at the worker.
+    /// A request was rejected, because the worker's queue is full.
     TurnedAway {
         /// By which worker.
         worker: u8,
@@ -117,7 +116,7 @@ pub enum Fact {
         /// By which worker.
         worker: u8,
     },
-    /// A worker's clock was touched.
+    /// A worker's clock was changed.
     Touched {
         /// Whose.
         worker: u8,
@@ -138,16 +137,16 @@ pub enum Fact {
         /// Which worker.
         worker: u8,
     },
-    /// A worker was given a number.
+    /// A worker was given a worker id.
     Numbered {
         /// Which worker.
         worker: u8,
-        /// Which number.
+        /// The worker id.
         number: u8,
         /// Another worker that has it.
         other: Option<u8>,
     },
-    /// So many ids are asked for in a second.
+    /// The load has changed to this many requests a second.
     Loaded(u32),
 }
 

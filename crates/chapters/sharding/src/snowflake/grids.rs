@@ -28,7 +28,7 @@ const fn limits(moves: u8, crashes: u8) -> Purse {
 const fn knob(list: &[kernel::Knob], key: &str) -> usize {
     let mut index = 0;
     while index < list.len() {
-        if is(list[index].key.as_bytes(), key.as_bytes()) {
+        if bytes_equal(list[index].key.as_bytes(), key.as_bytes()) {
             return index;
         }
         index += 1;
@@ -36,7 +36,7 @@ const fn knob(list: &[kernel::Knob], key: &str) -> usize {
     panic!("a grid names knobs of its lab")
 }
 
-const fn is(left: &[u8], right: &[u8]) -> bool {
+const fn bytes_equal(left: &[u8], right: &[u8]) -> bool {
     let mut index = 0;
     while index < left.len() && index < right.len() && left[index] == right[index] {
         index += 1;
@@ -48,15 +48,15 @@ const POLICY: usize = knob(super::knobs::KNOBS, "policy");
 const NUMBERS: usize = knob(super::knobs::KNOBS, "numbers");
 const RESTART: usize = knob(super::knobs::KNOBS, "restart");
 
-/// The mistake among the policies.
+/// The value of the knob `policy` that resets the sequence, which is a mistake.
 const RESET: i64 = 3;
-/// A worker that has its last id on disk, among what it does after a crash.
+/// The value of the knob `restart` with which a worker reads its last id from disk.
 const REMEMBERS: i64 = 2;
 
 /// Knobs for a search that can visit every state: two workers, four ids a tick, clocks that are a
 /// tick off at most, room for one waiting request, and the last id on disk. Two requests come at
 /// the same time or a tick apart.
-const FIELD: [(&str, i64); 8] = [
+const SMALL: [(&str, i64); 8] = [
     ("workers", 2),
     ("worker-bits", 1),
     ("sequence-bits", 2),
@@ -72,7 +72,7 @@ pub(super) const GRIDS: &[Grid] = &[
         key: "policies",
         title: "Policies and worker ids, with one clock fault",
         law: UNIQUE,
-        base: &FIELD,
+        base: &SMALL,
         limits: limits(1, 0),
         panels: None,
         rows: Axis { knob: "policy", values: &[0, 1, 2, RESET] },
@@ -89,7 +89,7 @@ pub(super) const GRIDS: &[Grid] = &[
         key: "restarts",
         title: "What a worker remembers, with one crash and one clock fault",
         law: UNIQUE,
-        base: &FIELD,
+        base: &SMALL,
         limits: limits(1, 1),
         panels: None,
         rows: Axis { knob: "policy", values: &[0, 1, 2, RESET] },

@@ -1,4 +1,4 @@
-//! Requests come to a worker, wait there, and get their ids or none.
+//! How a worker queues requests, and answers or rejects them.
 
 use super::clock::Reading;
 use super::fact::{Fact, IssuedId, Lateness};
@@ -10,7 +10,7 @@ use kernel::{Aside, Cx, Span, Time};
 
 impl Snowflake {
     /// A client requests an id from a worker.
-    pub(super) fn ask(&self, state: &mut State, at: u8, cx: &mut Cx<'_, Self>) {
+    pub(super) fn on_request(&self, state: &mut State, at: u8, cx: &mut Cx<'_, Self>) {
         let worker = &mut state.workers[usize::from(at)];
         if !worker.is_up {
             state.past.0.lost += 1;
@@ -35,7 +35,7 @@ impl Snowflake {
             let waiting = waiting(state);
             cx.tell(Fact::Queued { worker: at, waiting });
         } else {
-            // Nobody may wait here; the stall lasts all the same.
+            // The queue limit is zero, so the request is rejected. The worker stays stalled.
             worker.waiting -= 1;
             worker.past.0.since.pop_back();
             state.past.0.lost += 1;
@@ -44,10 +44,10 @@ impl Snowflake {
     }
 
     /// A client requests many ids from the first worker. That is one request, so the queue limit does not apply.
-    pub(super) fn ask_at_once(&self, state: &mut State, count: u16, cx: &mut Cx<'_, Self>) {
+    pub(super) fn on_burst(&self, state: &mut State, count: u16, cx: &mut Cx<'_, Self>) {
         let worker = &mut state.workers[0];
         if !worker.is_up {
-            return self.ask(state, 0, cx);
+            return self.on_request(state, 0, cx);
         }
         worker.waiting += count;
         cx.record(|now| worker.past.0.since.extend(std::iter::repeat_n(now, count.into())));
@@ -59,7 +59,7 @@ impl Snowflake {
         let now = cx.now();
         let mut stall = None;
         while stall.is_none() && state.workers[usize::from(at)].waiting > 0 {
-            stall = self.answer(state, at, now, cx);
+            stall = self.serve_next(state, at, now, cx);
         }
         let worker = &mut state.workers[usize::from(at)];
         let before = worker.stall;
@@ -85,8 +85,8 @@ impl Snowflake {
         }
     }
 
-    /// Answers the first that waits; where it has to go on waiting, says why and for how long.
-    fn answer(
+    /// Answers the first request in the queue. If it has to keep waiting, returns why and for how long.
+    fn serve_next(
         &self,
         state: &mut State,
         at: u8,
@@ -107,16 +107,16 @@ impl Snowflake {
             Answer::Behind { until: ticks } => return Some((Stall::Behind, until(ticks))),
             Answer::Made(id) => {
                 let stamp = self.stamp(id);
-                self.make(state, at, stamp, now, cx);
+                self.issue(state, at, stamp, now, cx);
             }
             Answer::Refused { behind } => {
                 state.past.0.refused += 1;
-                self.dismiss(state, at);
+                self.dequeue(state, at);
                 cx.tell(Fact::Refused { worker: at, behind });
             }
             Answer::Spent => {
                 state.past.0.lost += 1;
-                self.dismiss(state, at);
+                self.dequeue(state, at);
                 cx.tell(Fact::Spent { worker: at });
             }
         }
@@ -124,20 +124,20 @@ impl Snowflake {
     }
 
     fn stamp(&self, id: Last) -> Stamp {
-        // A sequence has at most sixteen bits: the knobs see to it.
+        // The knobs limit a sequence to sixteen bits.
         Stamp { at: self.beginning(id.ticks), sequence: id.sequence as u16 }
     }
 
-    /// The first that waits has its answer; says when it came.
-    fn dismiss(&self, state: &mut State, at: u8) -> Option<Time> {
+    /// Removes the first request from the queue, and returns when it arrived.
+    fn dequeue(&self, state: &mut State, at: u8) -> Option<Time> {
         let worker = &mut state.workers[usize::from(at)];
         worker.waiting -= 1;
         worker.past.0.since.pop_front()
     }
 
     /// A worker makes an id.
-    fn make(&self, state: &mut State, at: u8, stamp: Stamp, now: Time, cx: &mut Cx<'_, Self>) {
-        let came = self.dismiss(state, at);
+    fn issue(&self, state: &mut State, at: u8, stamp: Stamp, now: Time, cx: &mut Cx<'_, Self>) {
+        let arrived = self.dequeue(state, at);
         let worker = &mut state.workers[usize::from(at)];
         let parts = Parts { worker: u64::from(worker.number), ..self.parts(stamp) };
         let id = self.layout.pack(parts).expect("the rule and the knobs keep within the fields");
@@ -149,7 +149,7 @@ impl Snowflake {
         worker.past.0.made += 1;
         let number = usize::from(worker.number);
         let twin = state.ledgers[number].note(stamp.at, stamp.sequence, at);
-        let late = state.front.and_then(|front| self.late(front, stamp.at, error_us));
+        let late = state.front.and_then(|front| self.lateness(front, stamp.at, error_us));
         if late.is_none() {
             state.front = Some(LatestId { at: stamp.at, error_us, by: Aside(at) });
         }
@@ -173,7 +173,7 @@ impl Snowflake {
         cx.record(|now| {
             let late = state.past.0.disorder.note(id);
             (made.larger, made.distance) = (late.larger, late.distance);
-            made.waited = came.map_or(Span::ZERO, |came| now.since(came));
+            made.waited = arrived.map_or(Span::ZERO, |arrived| now.since(arrived));
             let last = last.filter(|last| last.at < stamp.at);
             made.filled = last.map(|last| u32::from(last.sequence) + 1);
         });
@@ -186,10 +186,9 @@ impl Snowflake {
         Parts { ticks, worker: 0, sequence }
     }
 
-    /// By how much an instant is before the latest one, and by how much it may be: two ids that are
-    /// made one after the other differ by what their clocks do, by what is lent, and by less than a
-    /// tick, because instants are rounded down.
-    fn late(&self, front: LatestId, at: Reading, error_us: i64) -> Option<Lateness> {
+    /// How far a timestamp is behind the latest one, and how far it may be. The limit is the skew of the two clocks,
+    /// plus the borrowed ticks, plus one tick because timestamps are rounded down.
+    fn lateness(&self, front: LatestId, at: Reading, error_us: i64) -> Option<Lateness> {
         let late_us = front.at.0.since(at.0).as_micros();
         let rest = (self.lent() + self.tick()).as_micros() as i64;
         let allowed_us = front.error_us - error_us + rest;

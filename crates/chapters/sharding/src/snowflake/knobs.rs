@@ -82,16 +82,16 @@ pub(super) const KNOBS: &[Knob] = Values::KNOBS;
 pub(super) fn build(knobs: &[i64]) -> Result<Snowflake, String> {
     let later = if knobs.len() == RELEASED_KNOBS { &KNOBS[RELEASED_KNOBS..] } else { &[] };
     let knobs: Vec<_> = knobs.iter().copied().chain(later.iter().map(|it| it.default)).collect();
-    let set = Values::try_read(&knobs)?;
-    let start_ms = set.start.saturating_mul(1_000);
-    let layout = match LAYOUTS.get((set.layout as usize).wrapping_sub(1)) {
+    let values = Values::try_read(&knobs)?;
+    let start_ms = values.start.saturating_mul(1_000);
+    let layout = match LAYOUTS.get((values.layout as usize).wrapping_sub(1)) {
         Some(layout) => *layout,
         None => {
-            let bits = (set.time_bits, set.worker_bits, set.sequence_bits);
-            own(bits, set.tick, (set.epoch, set.clock_bound), start_ms)?
+            let bits = (values.time_bits, values.worker_bits, values.sequence_bits);
+            custom_layout(bits, values.tick, (values.epoch, values.clock_bound), start_ms)?
         }
     };
-    let workers = set.workers;
+    let workers = values.workers;
     if layout.workers() < u64::from(workers) {
         let most = layout.workers();
         return Err(format!(
@@ -100,24 +100,24 @@ pub(super) fn build(knobs: &[i64]) -> Result<Snowflake, String> {
         ));
     }
     let policies =
-        [Policy::Refuse, Policy::Wait, Policy::Borrow { ahead: set.lent }, Policy::Reset];
+        [Policy::Refuse, Policy::Wait, Policy::Borrow { ahead: values.lent }, Policy::Reset];
     Ok(Snowflake {
         layout: layout.simulated_from(Some(start_ms).filter(|ms| *ms != BEGINNING_MS)),
         workers,
-        policy: policies[(set.policy as usize).min(3)],
-        load: if set.clients { set.load } else { 0 },
-        room: set.room,
-        is_alike: set.numbers,
-        moves_freely: set.moves,
-        skew_ms: set.skew as i32,
-        drift_permille: set.drift as i16,
-        restart: Restart::ALL[(set.restart as usize).min(2)],
-        bound: Span::millis(set.clock_bound.div_ceil(layout.tick_ms) * layout.tick_ms),
+        policy: policies[(values.policy as usize).min(3)],
+        load: if values.clients { values.load } else { 0 },
+        room: values.room,
+        is_alike: values.numbers,
+        moves_freely: values.moves,
+        skew_ms: values.skew as i32,
+        drift_permille: values.drift as i16,
+        restart: Restart::ALL[(values.restart as usize).min(2)],
+        bound: Span::millis(values.clock_bound.div_ceil(layout.tick_ms) * layout.tick_ms),
     })
 }
 
-/// One's own layout, whose ticks begin with the run's.
-fn own(
+/// The layout “your own”. Its epoch is chosen so that a tick begins when the run begins.
+fn custom_layout(
     (time, worker, sequence): (u32, u32, u32),
     tick_ms: u64,
     (years, bound_ms): (u64, u64),
@@ -125,7 +125,7 @@ fn own(
 ) -> Result<Layout, String> {
     let back_ms = years * YEAR_MS + bound_ms;
     let epoch_ms = start_ms.saturating_sub(back_ms.div_ceil(tick_ms.max(1)) * tick_ms);
-    // A knob of bits goes to 48.
+    // The knobs allow at most 48 bits, so the casts lose nothing.
     let bits = (time as u8, worker as u8, sequence as u8);
     let layout = Layout::own(bits, epoch_ms, tick_ms).map_err(|why| why.to_string())?;
     let left_ms = layout.spent_ms().saturating_sub(u128::from(start_ms));

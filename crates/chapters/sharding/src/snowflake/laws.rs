@@ -7,7 +7,7 @@ use super::worker::Stall;
 use kernel::{Holds, Law};
 use std::borrow::Cow;
 
-/// The law that everything else is for.
+/// The main invariant.
 pub(super) const UNIQUE: &str = "No id is made twice";
 
 pub(super) const LAWS: &[Law<Snowflake>] = &[
@@ -28,7 +28,7 @@ pub(super) const LAWS: &[Law<Snowflake>] = &[
     Law::sometimes_told("An id has an earlier time than one made before it", |_, _, facts| {
         seen(facts, |made| made.late.is_some())
     }),
-    Law::always_told("No id is further in the future than allowed", timely),
+    Law::always_told("No id is further in the future than allowed", not_too_far_ahead),
     Law::sometimes_told("A tick runs out of ids", |_, _, facts| {
         let is_exhausted =
             |fact: &Fact| matches!(fact, Fact::Stalled { why: Stall::Exhausted, .. });
@@ -79,12 +79,12 @@ fn k_sorted(_: &Snowflake, _: &State, facts: &[Fact]) -> Holds {
     .into())
 }
 
-fn timely(model: &Snowflake, _: &State, facts: &[Fact]) -> Holds {
-    let lent = model.lent().as_micros() as i64;
-    let Some(made) = made(facts).find(|made| made.ahead_us > made.error_us + lent) else {
+fn not_too_far_ahead(model: &Snowflake, _: &State, facts: &[Fact]) -> Holds {
+    let borrowed = model.lent().as_micros() as i64;
+    let Some(made) = made(facts).find(|made| made.ahead_us > made.error_us + borrowed) else {
         return Ok(());
     };
-    let (ahead, allowed) = (ms(made.ahead_us), ms(made.error_us + lent));
+    let (ahead, allowed) = (ms(made.ahead_us), ms(made.error_us + borrowed));
     Err(format!(
         "the time in {} is {ahead} ahead of true time; at most {allowed} is allowed",
         made.id

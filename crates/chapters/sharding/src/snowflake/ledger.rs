@@ -1,4 +1,4 @@
-//! The ids that were made under one number, as far back as a clock can still come.
+//! The ids that were made with one worker id, in the ticks that a clock can still go back to.
 //!
 //! The ids of a tick are always the first few of its sequence, whichever worker made them. A worker
 //! counts up from zero in each tick, and so does one that has lost its memory. So the last sequence
@@ -8,21 +8,21 @@ use super::clock::Reading;
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
-/// A tick under one number.
+/// A tick in which ids were made with one worker id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct UsedTick {
     /// Where the tick begins on the clocks.
     pub at: Reading,
     /// The last sequence that was given out in it.
     pub last: u16,
-    /// Who made the last of its ids.
+    /// The worker that made the last of its ids.
     pub by: u8,
 }
 
-/// The ids that were made under one number.
+/// The ids that were made with one worker id.
 ///
-/// States are told apart by the part of it that somebody who has the number now can come back to. The
-/// rest is kept because a worker may be given the number later, by a hand.
+/// Equality and hash cover only the ticks that a current holder of the worker id can go back to. The other ticks are
+/// kept because a user may give the worker id to another worker later.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     used: VecDeque<UsedTick>,
@@ -31,19 +31,19 @@ pub struct Ledger {
 }
 
 impl Ledger {
-    /// Writes an id down; says who had made the same one before.
+    /// Records an id. If it is a duplicate, returns the worker that last made an id in that tick.
     pub fn note(&mut self, at: Reading, sequence: u16, by: u8) -> Option<u8> {
         // Nearly always it belongs to the last tick or begins another.
-        let place = self.used.iter().rposition(|used| used.at <= at);
-        match place {
-            Some(place) if self.used[place].at == at => {
-                let used = &mut self.used[place];
-                let twin = (sequence <= used.last).then_some(used.by);
+        let index = self.used.iter().rposition(|used| used.at <= at);
+        match index {
+            Some(index) if self.used[index].at == at => {
+                let used = &mut self.used[index];
+                let duplicate_of = (sequence <= used.last).then_some(used.by);
                 (used.last, used.by) = (used.last.max(sequence), by);
-                twin
+                duplicate_of
             }
-            place => {
-                let after = place.map_or(0, |place| place + 1);
+            index => {
+                let after = index.map_or(0, |index| index + 1);
                 self.used.insert(after, UsedTick { at, last: sequence, by });
                 None
             }
@@ -87,7 +87,7 @@ impl Hash for Ledger {
         for used in self.within_reach() {
             (used.at, used.last).hash(hasher);
         }
-        // The end is told from another tick.
+        // A terminator, so that the hash separates this ledger from the next.
         u16::MAX.hash(hasher);
     }
 }

@@ -1,21 +1,18 @@
 //! Snowflake ids: time, worker and sequence in 64 bits.
 //!
-//! Many workers make ids without asking each other. Each puts together the tick of its own clock,
-//! its own number, and how many ids it has made in that tick; what two workers make differs in the
-//! number, what one worker makes differs in tick or sequence, and the ids of all are in the order
-//! of time as far as their clocks agree.
+//! Many workers make ids without coordination. An id consists of the tick of the worker's clock, the worker id, and a
+//! sequence number within that tick. Ids of two workers differ in the worker id. Ids of one worker differ in tick or
+//! sequence. All ids are ordered by time as far as the clocks agree.
 //!
-//! **Who plays**: workers, each with a clock of its own; clients, which request ids; and you, who
-//! can change the clocks.
+//! **Actors**: workers, each with a clock of its own; clients, which request ids; and you, who can change the clocks.
 //!
-//! **What can go wrong**: a clock goes back; a worker forgets what it has made; two workers have
-//! one number; clients request more ids in a tick than its sequence has.
+//! **What can go wrong**: a clock goes back; a worker forgets its last id; two workers have the same worker id; clients
+//! request more ids in a tick than its sequence has.
 //!
-//! **What to try**: set a clock back under each policy; give two workers one number; ask for more
-//! than the sequence has.
+//! **What to try**: set a clock back under each policy; give two workers the same worker id; request more ids than the
+//! sequence has.
 //!
-//! `rule` is the whole of it, and a pure function: the generator for real, this lab and others run
-//! that text.
+//! The algorithm is a pure function in `rule`. The real generator, this lab and other labs all call it.
 
 pub mod action;
 pub mod bulk;

@@ -24,7 +24,7 @@ pub const CRASHES: Budget = Budget(Budget::FIRST + 1);
 pub const LOAD_MAX: u32 = 100_000;
 
 /// When the next request comes.
-const NEXT_ASK: u8 = 0;
+const NEXT_REQUEST: u8 = 0;
 /// To which worker it goes.
 const WHICH_WORKER: u8 = 1;
 
@@ -33,45 +33,45 @@ const WHICH_WORKER: u8 = 1;
 pub struct State {
     /// The workers.
     pub workers: Vec<Worker>,
-    /// The ids that were made, by the number in them.
+    /// The ids that were made, indexed by worker id.
     pub ledgers: Vec<Ledger>,
-    /// The latest instant that any id has, where a clock can still come back to it.
+    /// The id with the greatest timestamp, as long as a clock can still go back to that time.
     pub front: Option<LatestId>,
     /// How many ids are asked for in a second, on average.
     pub load: u32,
-    /// What tells no states apart.
+    /// History, which equality and hash ignore.
     pub past: Aside<History>,
 }
 
-/// The id of the latest instant.
+/// The id with the greatest timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LatestId {
     /// Where its tick begins on the clocks.
     pub at: Reading,
     /// By how many microseconds its worker's clock was ahead of true time.
     pub error_us: i64,
-    /// Who made it.
+    /// The worker that made it.
     pub by: Aside<u8>,
 }
 
 /// What has happened so far: for pictures and measurements.
 #[derive(Clone, Debug, Default)]
 pub struct History {
-    /// How far the ids are from their order.
+    /// How far the ids are out of order.
     pub disorder: Disorder,
     /// How many ids were made.
     pub made: u64,
     /// How many requests were refused because a clock was behind.
     pub refused: u64,
-    /// How many requests found no room, or a worker that was down, or a timestamp that had run out.
+    /// How many requests found a full queue, a worker that was down, or a timestamp that had run out.
     pub lost: u64,
-    /// How many ids had been made before.
+    /// How many ids are duplicates.
     pub doubled: u64,
     /// How many ids are smaller than one that was made earlier.
     pub disordered: u64,
-    /// The most places by which an id stands behind a larger one.
+    /// The greatest distance between an id and a larger, earlier one.
     pub distance_max: u32,
-    /// The most microseconds by which the instant of an id is before that of an earlier one.
+    /// The most microseconds by which the timestamp of an id is behind that of an earlier one.
     pub late_us_max: u64,
 }
 
@@ -87,7 +87,7 @@ impl History {
     }
 }
 
-/// What happens by itself.
+/// A scheduled event.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Event {
     /// A client requests an id.
@@ -97,19 +97,19 @@ pub enum Event {
 }
 
 impl Snowflake {
-    /// The next request is on its way.
-    pub(super) fn expect(&self, load: u32, cx: &mut Cx<'_, Self>) {
+    /// Schedules the next request, unless the load is zero.
+    pub(super) fn schedule_request(&self, load: u32, cx: &mut Cx<'_, Self>) {
         if load > 0 {
             let mean = Span::micros(1_000_000 / u64::from(load));
-            // A search tries every multiple of a tick up to the most, so that is at least one.
+            // A search tries every multiple of a tick up to `most`, so `most` is at least one tick.
             let gap = Delay::Exponential { mean, most: (mean * 8).max(self.tick()) };
-            let gap = cx.delay(Draw::next(NEXT_ASK), gap);
+            let gap = cx.delay(Draw::next(NEXT_REQUEST), gap);
             cx.after(gap, Event::Ask);
         }
     }
 
-    /// Brings the state into the one form that stands for what can still happen.
-    fn settle(&self, state: &mut State, now: Time) {
+    /// Drops what can no longer affect the run, so that equivalent states compare equal.
+    fn canonicalize(&self, state: &mut State, now: Time) {
         // No clock reads less than this from now on.
         let oldest = self.tick_of(Reading(now));
         for worker in &mut state.workers {
@@ -126,8 +126,8 @@ impl Snowflake {
                 Restart::Forgets | Restart::WaitsATick => oldest,
             };
             let holders = state.workers.iter().filter(|worker| worker.number == number);
-            let reach = holders.map(last).min();
-            ledger.settle(oldest, reach);
+            let floor = holders.map(last).min();
+            ledger.settle(oldest, floor);
         }
     }
 }
@@ -147,9 +147,9 @@ impl Model for Snowflake {
     const MESSAGES: bool = false;
     const METRICS: &'static [Metric<Self>] = metrics::METRICS;
 
-    /// What is kept of the past is dropped as soon as no clock comes back to it, and a clock that
-    /// drifts is held at the bound after a thousand times the bound at most: no age counts for longer.
-    /// A timestamp that runs out soon is a date, and wants a horizon.
+    /// Old ids are dropped as soon as no clock can go back to them, and a drifting clock reaches the bound within 2,000
+    /// times the bound. So greater ages make no difference. A timestamp that runs out soon does so at an absolute time,
+    /// and then the search needs a horizon.
     fn search(&self) -> Search {
         let until = if self.is_spent_soon() {
             Until::Horizon(Time::ZERO + Span::millis(self.left_ms() as u64) + self.bound)
@@ -160,10 +160,10 @@ impl Model for Snowflake {
     }
 
     fn start(&self) -> (State, Vec<(Span, Event)>) {
-        let worker = |place: u8| {
-            let number = if self.is_alike && place == 1 { 0 } else { place };
-            let mut clock = Clock::off_by(self.first_error_us(place), self.bound);
-            if place == 1 {
+        let worker = |index: u8| {
+            let number = if self.is_alike && index == 1 { 0 } else { index };
+            let mut clock = Clock::off_by(self.first_error_us(index), self.bound);
+            if index == 1 {
                 let (since, permille) = (Time::ZERO, self.drift_permille);
                 clock.run(Pace::Drifting { since, permille }, since, self.bound);
             }
@@ -172,27 +172,27 @@ impl Model for Snowflake {
         let workers: Vec<_> = (0..self.workers).map(worker).collect();
         let ledgers = vec![Ledger::default(); workers.len()];
         let (front, load, past) = (None, self.load, Aside::default());
-        let asks = (load > 0).then_some((Span::ZERO, Event::Ask));
-        (State { workers, ledgers, front, load, past }, asks.into_iter().collect())
+        let first_request = (load > 0).then_some((Span::ZERO, Event::Ask));
+        (State { workers, ledgers, front, load, past }, first_request.into_iter().collect())
     }
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Self>) {
         match event {
             Event::Ask => {
-                self.expect(state.load, cx);
+                self.schedule_request(state.load, cx);
                 let worker = cx.choose(Draw::next(WHICH_WORKER), u32::from(self.workers));
-                self.ask(state, worker as u8, cx);
+                self.on_request(state, worker as u8, cx);
             }
             Event::Wake(worker) => self.serve(state, worker, cx),
         }
         let now = cx.now();
-        self.settle(state, now);
+        self.canonicalize(state, now);
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
         self.act(state, action, cx);
         let now = cx.now();
-        self.settle(state, now);
+        self.canonicalize(state, now);
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {

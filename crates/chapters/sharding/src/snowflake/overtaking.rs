@@ -1,10 +1,10 @@
 //! How many ids are smaller than one that was made earlier, where clocks differ and do not drift.
 //!
-//! An id of one worker is overtaken where another made a greater one before it: in a later tick of
-//! its own clock, or in the same tick with a greater number. For each other worker that is a window
-//! of true time that ends with the id and has a length that depends on where in its tick the id is
-//! made. Requests are a Poisson process, so nobody was there with e to the minus of the windows'
-//! lengths times the rate; the mean of that over the tick is a sum of a few integrals.
+//! An id is overtaken if another worker made a greater id before it: in a later tick of its own clock, or in the same
+//! tick with a greater worker id. For each other worker, this can happen in a window of true time that ends when the id
+//! is made. The window's length depends on the id's phase within its tick. Requests are a Poisson process, so all
+//! windows are empty with probability e^−(rate × total length). The mean of that over the tick is a sum of a few
+//! integrals.
 
 /// e^−x of a number that is not negative.
 fn decay(x: f64) -> f64 {
@@ -20,34 +20,34 @@ fn decay(x: f64) -> f64 {
     (0..squarings).fold(sum, |power, _| power * power)
 }
 
-/// The mean of e^−x over what x does between two values evenly.
+/// The mean of e^−x for x uniform between `from` and `to`.
 fn mean_decay(from: f64, to: f64) -> f64 {
     let difference = to - from;
-    // Of a small difference the quotient would have no digits left.
+    // For a small difference, the quotient would lose its precision by cancellation.
     if difference.abs() < 1e-6 {
         return decay((from + to) / 2.0);
     }
     (decay(from) - decay(to)) / difference
 }
 
-/// The share of ids that are overtaken. Worker `i` has number `i` and a clock that is ahead by
-/// `errors[i]`; it has `arrivals` requests in a tick on average, and enough ids for them. Errors are
-/// in ticks.
+/// The share of ids that are overtaken. Worker `i` has worker id `i` and a clock that is ahead by `errors[i]` ticks. It
+/// gets `arrivals` requests per tick on average, and has enough ids for them.
 pub fn overtaken(arrivals: f64, errors: &[f64]) -> f64 {
-    let first: f64 = (0..errors.len()).map(|worker| undisturbed(arrivals, errors, worker)).sum();
+    let first: f64 =
+        (0..errors.len()).map(|worker| in_order_probability(arrivals, errors, worker)).sum();
     1.0 - first / errors.len() as f64
 }
 
 /// The probability that an id of this worker is not overtaken.
-fn undisturbed(arrivals: f64, errors: &[f64], worker: usize) -> f64 {
-    // The window of another worker grows with the place in the tick, from here on.
+fn in_order_probability(arrivals: f64, errors: &[f64], worker: usize) -> f64 {
+    // The phase of the tick at which the window of another worker starts to grow.
     let begins = |other: usize| {
         let ahead = errors[other] - errors[worker];
         if other > worker { -ahead } else { 1.0 - ahead }
     };
     let others = || (0..errors.len()).filter(|other| *other != worker).map(begins);
     let expected =
-        |place: f64| -> f64 { others().map(|begins| (place - begins).max(0.0) * arrivals).sum() };
+        |phase: f64| -> f64 { others().map(|begins| (phase - begins).max(0.0) * arrivals).sum() };
     let (mut from, mut mean) = (0.0, 0.0);
     while from < 1.0 {
         let later = others().filter(|begins| *begins > from);

@@ -9,10 +9,10 @@ use kernel::{Span, Time};
 /// When a run begins by true time, unless a parameter says otherwise: 2026-01-01T00:00:00Z, in milliseconds since 1970.
 pub const BEGINNING_MS: u64 = 1_767_225_600_000;
 
-/// A timestamp that runs out within this is looked at as it does: a day.
+/// If the timestamp runs out within this time, a day, searches and formulas take that into account.
 const SOON_MS: u128 = 86_400_000;
 
-/// What a worker does that comes back from a crash.
+/// What a worker does when it restarts after a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Restart {
     /// It has forgotten its last id, and begins at once.
@@ -35,7 +35,7 @@ pub struct Snowflake {
     pub layout: Layout,
     /// How many workers there are, from 1.
     pub workers: u8,
-    /// What a worker does whose clock has gone back.
+    /// What a worker does when its clock has gone back.
     pub policy: Policy,
     /// How many ids are asked for in a second at the start, on average.
     pub load: u32,
@@ -45,13 +45,13 @@ pub struct Snowflake {
     pub skew_ms: i32,
     /// What the clock of the second worker gains, in thousandths of true time.
     pub drift_permille: i16,
-    /// Whether the first two workers have one number by mistake.
+    /// Whether the first two workers have the same worker id by mistake.
     pub is_alike: bool,
-    /// What a worker does that comes back from a crash.
+    /// What a worker does when it restarts after a crash.
     pub restart: Restart,
     /// How far a clock is off at most: whole ticks.
     pub bound: Span,
-    /// Whether a search tries any number of movements of clocks, and pays for none.
+    /// Whether a search may change clocks any number of times, without a budget.
     pub moves_freely: bool,
 }
 
@@ -86,7 +86,7 @@ impl Snowflake {
         }
     }
 
-    /// The most that the fields hold.
+    /// The largest values of the timestamp and the sequence.
     pub fn bounds(&self) -> Bounds {
         let sequence = self.layout.most(Role::Sequence);
         Bounds { ticks: self.layout.most(Role::Time), sequence }
@@ -109,7 +109,7 @@ impl Snowflake {
         Reading(Time::ZERO + self.tick() * ticks)
     }
 
-    /// The tick of a reading, where it begins on the clocks.
+    /// A reading, rounded down to the start of its tick.
     pub fn tick_of(&self, reading: Reading) -> Reading {
         self.beginning(self.ticks(reading))
     }
@@ -120,7 +120,7 @@ impl Snowflake {
         reading.0.as_micros() as i64 - right as i64
     }
 
-    /// An id that a worker remembers, as the rule has it.
+    /// Converts a worker's last id to the form that `rule` takes.
     pub fn last(&self, made: Stamp) -> Last {
         Last { ticks: self.ticks(made.at), sequence: u64::from(made.sequence) }
     }

@@ -1,5 +1,5 @@
-//! Named recipes. The `cues` of a link are mostly the shortest counterexample that a search finds.
-//! A cue after a note names the step that is due at its instant, so it holds no event back.
+//! The presets. The `cues` of a link are mostly the shortest counterexample that a search finds. A cue after a note
+//! names the step that is due at its time, so it delays no event.
 
 lab_kit::presets! { super::knobs::KNOBS;
     "stepped-back", "A clock is stepped back", "seed=3",

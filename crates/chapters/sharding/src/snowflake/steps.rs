@@ -48,17 +48,17 @@ fn of_id(frame: &Frame<'_, Snowflake>, made: &IssuedId) -> Outcome {
     let (maker, IssuedId { id, parts, .. }) = (worker(made.worker), made);
     let (number, sequence) = (parts.worker, parts.sequence);
     let tick = words::unit(&frame.model.layout);
-    let namesakes =
+    let same_id_workers =
         (0..).zip(&frame.state.workers).filter(|(_, it)| u64::from(it.number) == number);
-    let namesakes = Vec::from_iter(namesakes.map(|(at, _)| letter(at).to_string()));
-    let is_shared = namesakes.len() > 1;
+    let same_id_workers = Vec::from_iter(same_id_workers.map(|(at, _)| letter(at).to_string()));
+    let is_shared = same_id_workers.len() > 1;
     let (tone, text) = match made.twin {
         Some(_) if is_shared => (
             Tone::Lost,
             format!(
                 "{maker} made a duplicate: {id}. Workers {} have the same worker id, so within one {tick} nothing \
                  tells their ids apart.",
-                list(&namesakes)
+                list(&same_id_workers)
             ),
         ),
         Some(_) => (

@@ -11,8 +11,8 @@ use kernel::{Budget, Cx, Time};
 /// The largest burst: more than the 4,096 ids that twelve bits of sequence allow in a tick.
 const BURST: u16 = 5_000;
 
-/// What a search tries: every clock jumps by a tick or is set right, stops or runs on; every worker
-/// crashes or comes back. A clock that drifts or is slewed meets no tick that one that jumps does not.
+/// The actions that a search tries: a clock jumps by a tick, is synchronised, stops or resumes, and a worker crashes or
+/// restarts. Drift and slew are left out, because jumps reach the same ticks.
 pub(super) fn menu(state: &State, out: &mut Vec<Action>) {
     for (at, worker) in (0..).zip(&state.workers) {
         out.extend([Action::Jump(at, -1), Action::Jump(at, 1)]);
@@ -24,7 +24,7 @@ pub(super) fn menu(state: &State, out: &mut Vec<Action>) {
     }
 }
 
-/// What only a user does, where no client requests ids.
+/// The requests that the user can send when there are no simulated clients.
 pub(super) fn by_hand(model: &Snowflake, state: &State, out: &mut Vec<Action>) {
     let requests = [Action::Ask(0), Action::burst(BURST), Action::Ask(1)];
     out.extend(requests.iter().filter(|it| model.is_by_hand() && accepts(model, state, it)));
@@ -55,7 +55,7 @@ pub(super) fn accepts(model: &Snowflake, state: &State, action: &Action) -> bool
     }
 }
 
-/// What a search pays.
+/// The budget that an action uses in a search.
 pub(super) fn price(model: &Snowflake, action: &Action) -> Option<Budget> {
     match action {
         Action::Jump(..)
@@ -81,42 +81,42 @@ impl Snowflake {
     /// Does an action of the user.
     pub(super) fn act(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
         if let Some(size) = action.burst_size() {
-            return self.ask_at_once(state, size, cx);
+            return self.on_burst(state, size, cx);
         }
         let now = cx.now();
         match action {
             Action::Jump(at, ticks) => {
                 let by_us = i64::from(ticks) * self.tick().as_micros() as i64;
-                self.touch(state, at, ClockChange::Jumped(by_us), now, cx);
+                self.change_clock(state, at, ClockChange::Jumped(by_us), now, cx);
             }
             Action::Set(at, ms) => {
                 let by_us = i64::from(ms) * 1_000 - self.error_us(state, at, now);
-                self.touch(state, at, ClockChange::Jumped(by_us), now, cx);
+                self.change_clock(state, at, ClockChange::Jumped(by_us), now, cx);
             }
             Action::Sync(at) => {
                 let by_us = -self.error_us(state, at, now);
-                self.touch(state, at, ClockChange::Stepped(by_us), now, cx);
+                self.change_clock(state, at, ClockChange::Stepped(by_us), now, cx);
             }
             Action::Drift(at, permille) => {
-                self.touch(state, at, ClockChange::Drifts(permille), now, cx);
+                self.change_clock(state, at, ClockChange::Drifts(permille), now, cx);
             }
-            Action::Freeze(at) => self.touch(state, at, ClockChange::Froze, now, cx),
-            Action::Thaw(at) => self.touch(state, at, ClockChange::Thawed, now, cx),
-            Action::Slew(at) => self.touch(state, at, ClockChange::Slews, now, cx),
+            Action::Freeze(at) => self.change_clock(state, at, ClockChange::Froze, now, cx),
+            Action::Thaw(at) => self.change_clock(state, at, ClockChange::Thawed, now, cx),
+            Action::Slew(at) => self.change_clock(state, at, ClockChange::Slews, now, cx),
             Action::Crash(at) => self.crash(state, at, cx),
             Action::Restart(at) => self.restart(state, at, now, cx),
             Action::Number(at, number) => {
                 state.workers[usize::from(at)].number = number;
                 let mut others = (0..).zip(&state.workers);
-                let other = others.find(|(place, worker)| *place != at && worker.number == number);
-                let other = other.map(|(place, _)| place);
+                let other = others.find(|(index, worker)| *index != at && worker.number == number);
+                let other = other.map(|(index, _)| index);
                 cx.tell(Fact::Numbered { worker: at, number, other });
             }
-            Action::Ask(at) => self.ask(state, at, cx),
+            Action::Ask(at) => self.on_request(state, at, cx),
             Action::Load(per_second) => {
                 state.load = per_second;
                 cx.cancel(&Event::Ask);
-                self.expect(per_second, cx);
+                self.schedule_request(per_second, cx);
                 cx.tell(Fact::Loaded(per_second));
             }
         }
@@ -127,8 +127,8 @@ impl Snowflake {
         state.workers[usize::from(at)].clock.error_us(now, self.bound)
     }
 
-    /// Changes a clock. Requests that wait for it may have to wait for another time.
-    fn touch(
+    /// Changes a clock. A stalled worker tries again, because the time that it has to wait may have changed.
+    fn change_clock(
         &self,
         state: &mut State,
         at: u8,
@@ -143,7 +143,7 @@ impl Snowflake {
         match touch {
             ClockChange::Jumped(by_us) => clock.shift(by_us, now, self.bound),
             ClockChange::Stepped(by_us) => {
-                // NTP disciplines the rate as well; a clock that has stopped it cannot set going.
+                // NTP also corrects the rate, but it cannot start a stopped clock.
                 clock.shift(by_us, now, self.bound);
                 if !matches!(clock.pace(), Pace::Frozen { .. }) {
                     clock.run(Pace::Steady, now, self.bound);
@@ -157,7 +157,7 @@ impl Snowflake {
             ClockChange::Slews => clock.run(Pace::Slewed { since }, now, self.bound),
         }
         let is_stalled = worker.stall.is_some();
-        // A clock that would be off by more than the bound is held there.
+        // The error is clamped to the bound, so the fact reports the actual jump.
         let error_us = self.error_us(state, at, now);
         let touch = match touch {
             ClockChange::Jumped(_) => ClockChange::Jumped(error_us - before),
@@ -187,7 +187,7 @@ impl Snowflake {
     fn restart(&self, state: &mut State, at: u8, now: Time, cx: &mut Cx<'_, Self>) {
         let worker = &mut state.workers[usize::from(at)];
         worker.is_up = true;
-        // It counts the tick by a timer, which goes on whatever its clock does.
+        // The wait uses a monotonic timer, which changes of the clock do not affect.
         let waits = self.restart == Restart::WaitsATick;
         worker.not_before = waits.then(|| now + self.tick());
         cx.tell(Fact::Restarted { worker: at });

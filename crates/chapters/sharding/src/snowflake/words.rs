@@ -11,12 +11,12 @@ use kernel::decimal::{fixed, thousands};
 use kernel::{Figure, Row, Said, Tone};
 use lab_kit::measure::numbers::{counted, things};
 
-/// A worker's name, by its place.
+/// A worker's name, by its index.
 pub fn worker(at: u8) -> String {
     format!("worker {}", letter(at))
 }
 
-/// Workers are named by letters, since each also has a number, which is part of its ids.
+/// Workers are named by letters, so that a name is not mistaken for a worker id.
 pub(super) fn letter(at: u8) -> char {
     char::from(b'A' + at)
 }
@@ -36,7 +36,7 @@ pub fn off(error_us: i64) -> String {
     }
 }
 
-/// How a clock runs that gains so many thousandths: "40.0 % fast".
+/// A drift in thousandths, as text: "40.0 % fast".
 fn drift(permille: i16) -> String {
     let side = if permille < 0 { "slow" } else { "fast" };
     format!("{} % {side}", fixed(f64::from(permille.unsigned_abs()) / 10.0, 1))
@@ -97,7 +97,7 @@ pub(super) fn say(model: &Snowflake, fact: &Fact) -> Said {
             let text = format!("{} refused a request: the timestamp has run out", worker(*at));
             Said::mark(Tone::Lost, text)
         }
-        Fact::Touched { worker: at, touch, error_us } => say_touch(*at, *touch, *error_us),
+        Fact::Touched { worker: at, touch, error_us } => say_clock_change(*at, *touch, *error_us),
         Fact::Crashed { worker: at, lost: 0 } => {
             Said::mark(Tone::Lost, format!("{} crashed", worker(*at)))
         }
@@ -140,11 +140,11 @@ fn say_made(layout: &Layout, made: &IssuedId) -> Said {
     Said::plain(format!("{maker} made {}: {stamp}, sequence {sequence}{late}", made.id))
 }
 
-fn say_touch(at: u8, touch: ClockChange, error_us: i64) -> Said {
+fn say_clock_change(at: u8, touch: ClockChange, error_us: i64) -> Said {
     let (name, off) = (worker(at), off(error_us));
     let jumped = |how: &str, by_us: i64| {
-        let way = if by_us < 0 { "back" } else { "ahead" };
-        format!("{how} {way} by {}: it is {off}", ms(by_us.abs()))
+        let direction = if by_us < 0 { "back" } else { "ahead" };
+        format!("{how} {direction} by {}: it is {off}", ms(by_us.abs()))
     };
     let (tone, did) = match touch {
         ClockChange::Jumped(0) => (Tone::Plain, format!("stays {off}")),
@@ -161,7 +161,7 @@ fn say_touch(at: u8, touch: ClockChange, error_us: i64) -> Said {
     Said::mark(tone, format!("the clock of {name} {did}"))
 }
 
-/// A booked event in a few words.
+/// A scheduled event in a few words.
 pub(super) fn name_event(event: &Event) -> String {
     match event {
         Event::Ask => "a client requests an id".to_owned(),
@@ -178,9 +178,9 @@ pub(super) fn name_action(model: &Snowflake, action: &Action) -> String {
         Action::Ask(0) if model.is_by_hand() => "Make an id".to_owned(),
         Action::Ask(at) if model.is_by_hand() => format!("Make one on {}", worker(*at)),
         Action::Jump(at, by) => {
-            let way = if *by < 0 { "back" } else { "ahead" };
+            let direction = if *by < 0 { "back" } else { "ahead" };
             let by = counted(by.unsigned_abs(), unit(&model.layout));
-            format!("Set the clock of {} {way} by {by}", worker(*at))
+            format!("Set the clock of {} {direction} by {by}", worker(*at))
         }
         Action::Set(at, error) => {
             format!("Set the clock of {} {}", worker(*at), off(i64::from(*error) * 1_000))

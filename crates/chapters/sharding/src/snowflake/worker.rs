@@ -1,4 +1,4 @@
-//! What a worker is at one instant.
+//! The state of a worker.
 
 use super::clock::{Clock, Reading};
 use kernel::{Aside, Time};
@@ -13,7 +13,7 @@ pub struct Stamp {
     pub sequence: u16,
 }
 
-/// Why a worker makes no ids while somebody waits.
+/// Why a worker makes no ids although requests wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stall {
     /// The sequence of the tick is exhausted.
@@ -27,7 +27,7 @@ pub enum Stall {
 /// A worker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Worker {
-    /// The number that it puts into its ids.
+    /// Its worker id.
     pub number: u8,
     /// Its clock.
     pub clock: Clock,
@@ -44,14 +44,14 @@ pub struct Worker {
     pub waiting: u16,
     /// Why they wait, where any do.
     pub stall: Option<Stall>,
-    /// What tells no states apart.
+    /// History, which equality and hash ignore.
     pub past: Aside<WorkerHistory>,
 }
 
-/// How a worker came here: for pictures and measurements.
+/// A worker's history, for pictures and measurements.
 #[derive(Clone, Debug, Default)]
 pub struct WorkerHistory {
-    /// When those that wait came, the first first.
+    /// The arrival times of the waiting requests, oldest first.
     pub since: VecDeque<Time>,
     /// When the stall began.
     pub stalled: Time,

@@ -1,4 +1,4 @@
-//! Numbers as one reads them.
+//! Formats numbers for display.
 
 use kernel::decimal::significant;
 

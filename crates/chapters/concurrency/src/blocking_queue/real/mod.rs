@@ -1,12 +1,12 @@
 //! The blocking queue for real in a browser: workers that block on memory they share.
 //!
-//! [`ring`] is the queue, over [`words`] that a `SharedArrayBuffer` holds ([`shared`]); [`work`] is
-//! what a worker does with it, and [`tally`] checks each item. On the page a [`run`] hires the
-//! workers and [`supervisor`] reaches into the words without blocking; the [`panel`] shows it all.
+//! [`ring`] is the queue, stored in the [`words`] of a `SharedArrayBuffer` ([`shared`]). [`work`] is what a worker does
+//! with it, and [`tally`] checks each item. On the page, a [`run`] starts the workers, [`supervisor`] accesses the
+//! shared memory without blocking, and the [`panel`] shows it all.
 
+mod command;
 mod controls;
 mod figures;
-mod order;
 mod panel;
 mod race;
 mod results;
@@ -28,6 +28,6 @@ use yew::{Html, html};
 /// What the lab does for real.
 pub static REAL: Chunk<Real> = chunk!(real_blocking_queue: Real = Real { panel: draw, style: include_str!("style.css"), work: work::work });
 
-fn draw(ground: &PanelContext) -> Html {
-    html! { <Panel ground={ground.clone()} /> }
+fn draw(context: &PanelContext) -> Html {
+    html! { <Panel context={context.clone()} /> }
 }

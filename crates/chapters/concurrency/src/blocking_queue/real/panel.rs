@@ -14,22 +14,22 @@ use lab_kit::web::real::{Heard, PanelContext, isolation_notice, screen};
 use widgets::tag;
 use yew::prelude::*;
 
-/// What is seen of the threads is renewed this often, in milliseconds.
+/// The threads' status is polled this often, in milliseconds.
 const TICK_MS: u32 = 100;
 
 /// Properties of [`Panel`].
 #[derive(Properties, PartialEq)]
 pub struct PanelProps {
-    /// On what it stands.
-    pub ground: PanelContext,
+    /// What the page provides to the panel.
+    pub context: PanelContext,
 }
 
-/// What the user wants.
+/// A user action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UserAction {
     /// Another setting.
     Set(Setup),
-    /// Threads to watch.
+    /// Starts threads for the user to watch.
     Start,
     /// The queue is closed.
     Close,
@@ -45,9 +45,9 @@ pub enum UserAction {
     Stop,
 }
 
-/// Why something runs.
+/// The purpose of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Aim {
+pub enum Purpose {
     /// To be watched.
     Watch,
     /// To be checked.
@@ -58,11 +58,11 @@ pub enum Aim {
 
 /// What happens to the panel.
 pub enum PanelMsg {
-    /// The user wants something.
-    Wish(UserAction),
+    /// A user action.
+    Action(UserAction),
     /// A worker of a run sends something.
-    Heard(u32, u32, Heard),
-    /// Time to look at the threads.
+    Worker(u32, u32, Heard),
+    /// It is time to poll the threads.
     Tick,
 }
 
@@ -70,9 +70,9 @@ pub enum PanelMsg {
 pub struct Panel {
     setup: Setup,
     is_supervised: bool,
-    aim: Aim,
+    purpose: Purpose,
     run: Option<Run>,
-    /// Tells the workers of this run from those of earlier ones.
+    /// Distinguishes the messages of this run from those of earlier ones.
     epoch: u32,
     speed: Speed,
     checked: Option<Verdict>,
@@ -89,7 +89,7 @@ impl Component for Panel {
         Panel {
             setup: Setup::default(),
             is_supervised: false,
-            aim: Aim::Watch,
+            purpose: Purpose::Watch,
             run: None,
             epoch: 0,
             speed: Speed::default(),
@@ -102,21 +102,21 @@ impl Component for Panel {
 
     fn update(&mut self, ctx: &Context<Self>, msg: PanelMsg) -> bool {
         match msg {
-            PanelMsg::Wish(wish) => self.wish(ctx, wish),
-            PanelMsg::Heard(epoch, ..) if epoch != self.epoch => return false,
-            PanelMsg::Heard(_, thread, heard) => self.hear(ctx, thread, heard),
+            PanelMsg::Action(action) => self.on_action(ctx, action),
+            PanelMsg::Worker(epoch, ..) if epoch != self.epoch => return false,
+            PanelMsg::Worker(_, thread, message) => self.on_message(ctx, thread, message),
             PanelMsg::Tick => {
-                self.look();
-                return ctx.props().ground.is_shown;
+                self.poll();
+                return ctx.props().context.is_shown;
             }
         }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let on = ctx.link().callback(PanelMsg::Wish);
+        let on = ctx.link().callback(PanelMsg::Action);
         let panel = tag!(div, class: "queue-real");
-        if !ctx.props().ground.is_isolated {
+        if !ctx.props().context.is_isolated {
             return panel
                 .child(isolation_notice("workers that block on a queue they share"))
                 .into();
@@ -125,11 +125,11 @@ impl Component for Panel {
             setup: self.setup,
             run: self.run.as_ref(),
             speed: &self.speed,
-            is_watched: self.aim == Aim::Watch,
+            is_watched: self.purpose == Purpose::Watch,
             on: on.clone(),
         };
         let busy = self.busy();
-        let story = results::story(self.run.as_ref(), self.aim, self.failed.as_deref());
+        let story = results::status_line(self.run.as_ref(), self.purpose, self.failed.as_deref());
         let controls = tag!(div)
             .child(controls::buttons(self.is_supervised, self.run.as_ref(), busy, &on))
             .child(stage.threads())
@@ -138,7 +138,7 @@ impl Component for Panel {
             .child(screen(
                 results::QUESTION,
                 story,
-                stage.picture(ctx.props().ground.width),
+                stage.picture(ctx.props().context.width),
                 controls,
             ))
             .child(controls::settings(self.setup, busy, &on))
@@ -150,26 +150,26 @@ impl Component for Panel {
 
 impl Panel {
     /// What is running; `None` when nothing is, or what ran is over.
-    fn busy(&self) -> Option<Aim> {
-        self.run.as_ref().filter(|run| !run.is_over()).map(|_| self.aim)
+    fn busy(&self) -> Option<Purpose> {
+        self.run.as_ref().filter(|run| !run.is_over()).map(|_| self.purpose)
     }
 
-    fn wish(&mut self, ctx: &Context<Self>, wish: UserAction) {
-        match wish {
+    fn on_action(&mut self, ctx: &Context<Self>, action: UserAction) {
+        match action {
             UserAction::Set(setup) => self.set(setup),
-            UserAction::Start => self.begin(ctx, Aim::Watch, self.plan(0)),
+            UserAction::Start => self.begin(ctx, Purpose::Watch, self.plan(0)),
             UserAction::Check(items) => {
                 self.checked = None;
-                self.begin(ctx, Aim::Check, self.plan(items));
+                self.begin(ctx, Purpose::Check, self.plan(items));
             }
             UserAction::Race => {
                 self.race = Race::default();
-                self.go_on(ctx);
+                self.next_race_run(ctx);
             }
             UserAction::Stop => self.stop(),
             UserAction::Supervise(is_supervised) => {
                 self.is_supervised = is_supervised;
-                self.look();
+                self.poll();
             }
             UserAction::Close => {
                 if let Some(run) = &mut self.run {
@@ -186,38 +186,39 @@ impl Panel {
 
     /// Other settings: pauses take effect at once, the others in the next run.
     fn set(&mut self, setup: Setup) {
-        let is_same = Setup { put_rest: 0, get_rest: 0, ..setup }
-            == Setup { put_rest: 0, get_rest: 0, ..self.setup };
+        let is_same = Setup { put_pause_ms: 0, get_pause_ms: 0, ..setup }
+            == Setup { put_pause_ms: 0, get_pause_ms: 0, ..self.setup };
         self.setup = setup;
         if !is_same {
             self.stop();
         }
-        self.tell_rests();
+        self.store_pauses();
     }
 
-    fn tell_rests(&self) {
+    fn store_pauses(&self) {
         if let Some(run) = &self.run {
-            run.words().store(PUT_REST, self.setup.put_rest as i32);
-            run.words().store(GET_REST, self.setup.get_rest as i32);
+            run.words().store(PUT_REST, self.setup.put_pause_ms as i32);
+            run.words().store(GET_REST, self.setup.get_pause_ms as i32);
         }
     }
 
     fn plan(&self, items: u32) -> Plan {
         let Setup { producers, consumers, capacity, .. } = self.setup;
-        Plan { way: Mode::Ring, producers, consumers, capacity, batch: 1, items }
+        Plan { mode: Mode::Ring, producers, consumers, capacity, batch: 1, items }
     }
 
-    fn begin(&mut self, ctx: &Context<Self>, aim: Aim, plan: Plan) {
+    fn begin(&mut self, ctx: &Context<Self>, purpose: Purpose, plan: Plan) {
         self.stop();
         let epoch = self.epoch;
-        let on = ctx.link().callback(move |(thread, heard)| PanelMsg::Heard(epoch, thread, heard));
-        match Run::start(plan, ctx.props().ground.hire, &on) {
+        let on =
+            ctx.link().callback(move |(thread, message)| PanelMsg::Worker(epoch, thread, message));
+        match Run::start(plan, ctx.props().context.hire, &on) {
             Ok(run) => self.run = Some(run),
             Err(why) => return self.fail(["the browser did not start a worker: ", &why].concat()),
         }
-        self.aim = aim;
-        if aim == Aim::Watch {
-            self.tell_rests();
+        self.purpose = purpose;
+        if purpose == Purpose::Watch {
+            self.store_pauses();
         }
         let link = ctx.link().clone();
         self.tick = Some(Interval::new(TICK_MS, move || link.send_message(PanelMsg::Tick)));
@@ -236,17 +237,17 @@ impl Panel {
         self.failed = Some(why);
     }
 
-    /// The next part of the race, if there is one.
-    fn go_on(&mut self, ctx: &Context<Self>) {
+    /// Starts the next run of the comparison, if there is one.
+    fn next_race_run(&mut self, ctx: &Context<Self>) {
         let Setup { producers, consumers, .. } = self.setup;
         if let Some(plan) = self.race.next(producers, consumers) {
-            self.begin(ctx, Aim::Race, plan);
+            self.begin(ctx, Purpose::Race, plan);
         }
     }
 
-    fn hear(&mut self, ctx: &Context<Self>, thread: u32, heard: Heard) {
+    fn on_message(&mut self, ctx: &Context<Self>, thread: u32, message: Heard) {
         let Some(run) = &mut self.run else { return };
-        if let Err(why) = run.hear(thread, heard, now_ms()) {
+        if let Err(why) = run.on_message(thread, message, now_ms()) {
             return self.fail(why);
         }
         if run.is_over() {
@@ -255,28 +256,28 @@ impl Panel {
     }
 
     fn finish(&mut self, ctx: &Context<Self>) {
-        self.look();
+        self.poll();
         let verdict = self.run.as_ref().and_then(Run::verdict);
-        match (self.aim, verdict) {
-            (Aim::Check, verdict) => self.checked = verdict,
-            (Aim::Race, Some(verdict)) => {
-                self.race.note(verdict);
-                self.go_on(ctx);
+        match (self.purpose, verdict) {
+            (Purpose::Check, verdict) => self.checked = verdict,
+            (Purpose::Race, Some(verdict)) => {
+                self.race.record(verdict);
+                self.next_race_run(ctx);
             }
             _ => {}
         }
     }
 
     /// Reads the progress, ends the thread that is to be killed, and frees locks of dead threads.
-    fn look(&mut self) {
+    fn poll(&mut self) {
         let Some(run) = &mut self.run else { return };
         let now = now_ms();
-        run.execute(now);
+        run.finish_kill(now);
         if self.is_supervised {
             run.take_over();
         }
         if let Some(begun) = run.begun_ms() {
-            self.speed.note(begun, now, run.positions().0);
+            self.speed.record(begun, now, run.positions().0);
         }
         if run.is_over() {
             self.tick = None;

@@ -9,8 +9,8 @@ const ROUNDS: usize = 3;
 /// Slots of the ring in a race.
 const CAPACITY: u32 = 1_024;
 
-/// One kind of traffic: how items get across, how many go together, and how many in one round.
-/// Each takes about as long as the others, so that starting the threads costs each the same share.
+/// The kinds of run: the mode, the batch size, and the items per round. Each takes about as long as the others, so that
+/// starting the threads costs each the same share.
 const KINDS: [(Mode, u32, u32); 4] = [
     (Mode::Ring, 1, 1_024_000),
     (Mode::Messages, 1, 51_200),
@@ -24,10 +24,10 @@ pub struct Race {
     verdicts: Vec<Verdict>,
 }
 
-/// What came of one size of batch.
+/// The results for one batch size.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Row {
-    /// Items that go together.
+    /// The number of items per batch.
     pub batch: u32,
     /// Items a second through the ring; the median of the rounds so far.
     pub ring: Option<f64>,
@@ -46,12 +46,12 @@ impl Race {
     /// How many runs there are in all.
     pub const RUNS: usize = ROUNDS * KINDS.len();
 
-    /// What is to be run next; `None` when all is.
+    /// The plan of the next run, or `None` after the last.
     pub fn next(&self, producers: u32, consumers: u32) -> Option<Plan> {
         let run = self.verdicts.len();
-        let (way, batch, items) = KINDS[run % KINDS.len()];
+        let (mode, batch, items) = KINDS[run % KINDS.len()];
         (run < Race::RUNS).then_some(Plan {
-            way,
+            mode,
             producers,
             consumers,
             capacity: CAPACITY,
@@ -60,8 +60,8 @@ impl Race {
         })
     }
 
-    /// Takes note of what came of the last run.
-    pub fn note(&mut self, verdict: Verdict) {
+    /// Records the result of the last run.
+    pub fn record(&mut self, verdict: Verdict) {
         self.verdicts.push(verdict);
     }
 
@@ -71,8 +71,8 @@ impl Race {
     }
 
     /// Whether every item arrived as it should, in all runs.
-    pub fn is_whole(&self) -> bool {
-        self.verdicts.iter().all(Verdict::is_whole)
+    pub fn is_intact(&self) -> bool {
+        self.verdicts.iter().all(Verdict::is_intact)
     }
 
     /// One row for each size of batch.
@@ -106,8 +106,8 @@ mod tests {
         let mut ways = Vec::new();
         while let Some(plan) = race.next(4, 4) {
             assert_eq!(plan.items % (4 * 4 * plan.batch), 0);
-            ways.push((plan.way, plan.batch));
-            race.note(verdict(1.0));
+            ways.push((plan.mode, plan.batch));
+            race.record(verdict(1.0));
         }
         assert_eq!(ways.len(), Race::RUNS);
         assert_eq!(ways[..2], [(Mode::Ring, 1), (Mode::Messages, 1)]);
@@ -119,13 +119,13 @@ mod tests {
         let mut race = Race::default();
         for round in [1.0, 5.0, 2.0] {
             for times in [1.0, 8.0, 1.0, 4.0] {
-                race.note(verdict(round * times));
+                race.record(verdict(round * times));
             }
         }
         let [one, batch] = race.rows();
         assert_eq!((one.ring, one.messages), (Some(50.0), Some(6.25)));
         assert_eq!((one.ratio(), batch.ratio()), (Some(8.0), Some(4.0)));
-        assert!(race.is_whole());
+        assert!(race.is_intact());
     }
 
     #[test]

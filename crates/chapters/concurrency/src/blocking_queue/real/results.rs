@@ -1,7 +1,7 @@
 //! What is happening, in a sentence, and the results of the check and of the comparison.
 
 use super::figures::{rate, times};
-use super::panel::{Aim, UserAction};
+use super::panel::{Purpose, UserAction};
 use super::race::{Race, Row};
 use super::run::{Run, Verdict};
 use super::stage::name;
@@ -23,7 +23,7 @@ pub const INTRODUCTION: &str = "Here real threads use the queue: each producer a
 const CHECKS: [(u32, &str); 2] = [(1_000_000, "1 million"), (10_000_000, "10 million")];
 
 /// What is happening.
-pub fn story(run: Option<&Run>, aim: Aim, failed: Option<&str>) -> Tag {
+pub fn status_line(run: Option<&Run>, purpose: Purpose, failed: Option<&str>) -> Tag {
     let (tone, words) = match (failed, run) {
         (Some(why), _) => ("tone-lost", ["✕ This did not work: ", why, "."].concat()),
         (None, None) => (
@@ -31,16 +31,16 @@ pub fn story(run: Option<&Run>, aim: Aim, failed: Option<&str>) -> Tag {
             "No threads are running yet. Start them, and then kill one while it holds a lock."
                 .to_owned(),
         ),
-        (None, Some(run)) => tell(run, aim),
+        (None, Some(run)) => describe(run, purpose),
     };
     tag!(p, class: tone, role: "status").text(words)
 }
 
-fn tell(run: &Run, aim: Aim) -> (&'static str, String) {
+fn describe(run: &Run, purpose: Purpose) -> (&'static str, String) {
     let plan = run.plan();
     let name = |thread| name(thread, plan.producers);
     let dead = (0..plan.producers + plan.consumers).find(|thread| run.is_dead(*thread));
-    if run.is_over() && aim == Aim::Race {
+    if run.is_over() && purpose == Purpose::Race {
         return ("tone-ok", "✓ The comparison is finished.".to_owned());
     }
     if run.is_over() {
@@ -58,7 +58,7 @@ fn tell(run: &Run, aim: Aim) -> (&'static str, String) {
     for (holder, what) in run.holders().into_iter().zip(["put", "get"]) {
         if let Some(holder) = holder.filter(|holder| run.is_dead(*holder)) {
             let threads = 0..plan.producers + plan.consumers;
-            let states: Vec<State> = threads.map(|thread| run.seen(thread).state).collect();
+            let states: Vec<State> = threads.map(|thread| run.status(thread).state).collect();
             return ("tone-lost", stuck(&name(holder), what, &states, plan.producers));
         }
     }
@@ -82,7 +82,7 @@ fn tell(run: &Run, aim: Aim) -> (&'static str, String) {
             ]
             .concat(),
         ),
-        None => ("", running(run, aim)),
+        None => ("", running(run, purpose)),
     }
 }
 
@@ -106,15 +106,15 @@ fn stuck(holder: &str, what: &str, states: &[State], producers: u32) -> String {
     )
 }
 
-fn running(run: &Run, aim: Aim) -> String {
-    let what = match (aim, run.is_closed()) {
-        (Aim::Watch, false) => "Running. Kill a thread, or close the queue.",
-        (Aim::Watch, true) => "Closed: puts fail, and consumers take what is left.",
-        (Aim::Check, _) => {
+fn running(run: &Run, purpose: Purpose) -> String {
+    let what = match (purpose, run.is_closed()) {
+        (Purpose::Watch, false) => "Running. Kill a thread, or close the queue.",
+        (Purpose::Watch, true) => "Closed: puts fail, and consumers take what is left.",
+        (Purpose::Check, _) => {
             "Checking: consumers compare the number and the content of every item with what was \
              put."
         }
-        (Aim::Race, _) => "Comparing: the ring and messages take turns.",
+        (Purpose::Race, _) => "Comparing: the ring and messages take turns.",
     };
     what.to_owned()
 }
@@ -129,7 +129,7 @@ fn over(run: &Run, has_dead: bool) -> (&'static str, String) {
         );
     }
     match run.verdict() {
-        Some(verdict) if verdict.is_whole() => {
+        Some(verdict) if verdict.is_intact() => {
             let items = count(verdict.made);
             let whole = " items were put and arrived: each once, in order and undamaged.";
             ("tone-ok", ["✓ All threads have ended. ", &items, whole].concat())
@@ -140,7 +140,7 @@ fn over(run: &Run, has_dead: bool) -> (&'static str, String) {
 
 /// The check and the comparison with messages, each with its results.
 pub fn results(
-    busy: Option<Aim>,
+    busy: Option<Purpose>,
     run: Option<&Run>,
     checked: Option<Verdict>,
     race: &Race,
@@ -152,7 +152,7 @@ pub fn results(
             .clicked(on.reform(move |_| UserAction::Check(items)))
             .text(["Check ", label, " items"].concat())
     };
-    let progress = (busy == Some(Aim::Check)).then_some(run).flatten().map(|run| {
+    let progress = (busy == Some(Purpose::Check)).then_some(run).flatten().map(|run| {
         tag!(progress, max: run.plan().items, value: run.positions().0,
             "aria-label": "Items checked")
     });
@@ -161,7 +161,7 @@ pub fn results(
         .child(tag!(div).maybe(progress).maybe(checked.map(report)));
     let done = count(race.done() as u64);
     let label = match busy {
-        Some(Aim::Race) => ["Comparing: ", &done, " of ", &count(Race::RUNS as u64)].concat(),
+        Some(Purpose::Race) => ["Comparing: ", &done, " of ", &count(Race::RUNS as u64)].concat(),
         _ => "Compare with messages".to_owned(),
     };
     let go =
@@ -177,7 +177,7 @@ fn section(id: &'static str, title: &'static str) -> Tag {
 }
 
 fn report(verdict: Verdict) -> Tag {
-    let (tone, sign) = if verdict.is_whole() {
+    let (tone, sign) = if verdict.is_intact() {
         ("tone-ok", "✓ nothing lost")
     } else {
         ("tone-lost", "✕ check failed")
@@ -210,7 +210,7 @@ fn table(race: &Race) -> Tag {
             .child(shown(row.messages, rate))
             .child(shown(row.ratio(), times))
     };
-    let (tone, sign) = if race.is_whole() {
+    let (tone, sign) = if race.is_intact() {
         (
             "soft",
             "Medians of three rounds. Each item has 64 bytes and is checked. The ring is bounded; \

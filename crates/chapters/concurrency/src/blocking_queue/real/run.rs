@@ -1,6 +1,6 @@
-//! One run of the real queue: its words, its workers, and what becomes of them.
+//! One run of the real queue: its shared memory and its workers.
 
-use super::order::{Order, Reply, Role};
+use super::command::{Command, Reply, Role};
 use super::shared::Shared;
 use super::supervisor;
 use super::words::{
@@ -14,7 +14,7 @@ use web_sys::MessageChannel;
 use yew::Callback;
 
 /// So long a thread that is to be killed may take to reach the right point, in milliseconds.
-const LAST_WAY_MS: f64 = 2_500.0;
+const KILL_TIMEOUT_MS: f64 = 2_500.0;
 
 /// How items get from producers to consumers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,17 +28,17 @@ pub enum Mode {
 /// What is to be run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// How items get across.
-    pub way: Mode,
+    /// How items are passed.
+    pub mode: Mode,
     /// Threads that make items.
     pub producers: u32,
     /// Threads that take them.
     pub consumers: u32,
     /// Slots of the ring.
     pub capacity: u32,
-    /// Items that go together.
+    /// The number of items per batch.
     pub batch: u32,
-    /// Items in all; zero is no end.
+    /// The total number of items. Zero means no limit.
     pub items: u32,
 }
 
@@ -54,10 +54,10 @@ struct Victim {
 pub struct Run {
     plan: Plan,
     words: Shared,
-    crew: Vec<Option<Hired>>,
-    /// The ends of the channels that each worker is handed.
+    workers: Vec<Option<Hired>>,
+    /// The message ports of each worker.
     ports: Vec<Array>,
-    at_gate: u32,
+    at_barrier: u32,
     done: Vec<bool>,
     victim: Option<Victim>,
     is_closed: bool,
@@ -65,18 +65,18 @@ pub struct Run {
     ended_ms: Option<f64>,
 }
 
-/// What is seen of a thread.
+/// A thread's status, as read from shared memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Seen {
+pub struct ThreadStatus {
     /// What it does.
     pub state: State,
     /// Items that it moved.
     pub count: u32,
-    /// How often its time ran out while it waited.
+    /// How many of its waits timed out.
     pub timeouts: u32,
 }
 
-/// What came of a run.
+/// The result of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Verdict {
     /// Items that were made.
@@ -87,15 +87,15 @@ pub struct Verdict {
     pub is_same: bool,
     /// Items that came out of order.
     pub disorder: u64,
-    /// Items that were not whole.
+    /// Items that were torn: their content is not what was written.
     pub torn: u64,
     /// How long it took.
     pub seconds: f64,
 }
 
 impl Verdict {
-    /// Whether every item arrived, once, in order, whole.
-    pub fn is_whole(&self) -> bool {
+    /// Whether every item arrived exactly once, in order and undamaged.
+    pub fn is_intact(&self) -> bool {
         self.made == self.arrived && self.is_same && self.disorder + self.torn == 0
     }
 
@@ -106,26 +106,26 @@ impl Verdict {
 }
 
 impl Run {
-    /// Hires the workers.
+    /// Starts the workers.
     ///
     /// # Errors
-    /// What the browser says, where it allows no worker.
+    /// The browser's error, if it cannot start a worker or a channel.
     pub fn start(plan: Plan, hire: Hire, on: &Callback<(u32, Heard)>) -> Result<Run, String> {
         let threads = plan.producers + plan.consumers;
-        let worker = |thread| hire.worker(on.reform(move |heard| (thread, heard))).map(Some);
+        let worker = |thread| hire.worker(on.reform(move |message| (thread, message))).map(Some);
         let mut run = Run {
             plan,
             words: Shared::new(plan.capacity),
-            crew: (0..threads).map(worker).collect::<Result<_, _>>()?,
+            workers: (0..threads).map(worker).collect::<Result<_, _>>()?,
             ports: (0..threads).map(|_| Array::new()).collect(),
-            at_gate: 0,
+            at_barrier: 0,
             done: vec![false; threads as usize],
             victim: None,
             is_closed: false,
             begun_ms: None,
             ended_ms: None,
         };
-        if plan.way == Mode::Messages {
+        if plan.mode == Mode::Messages {
             run.connect()?;
         }
         Ok(run)
@@ -157,24 +157,24 @@ impl Run {
     /// Handles what a worker sends.
     ///
     /// # Errors
-    /// When the worker broke down, or cannot be ordered.
-    pub fn hear(&mut self, thread: u32, heard: Heard, now_ms: f64) -> Result<(), String> {
-        match heard {
-            Heard::Ready => self.order(thread)?,
+    /// When the worker has crashed, its reply is invalid, or its command cannot be sent.
+    pub fn on_message(&mut self, thread: u32, message: Heard, now_ms: f64) -> Result<(), String> {
+        match message {
+            Heard::Ready => self.send_command(thread)?,
             Heard::Broke(why) => return Err(["a worker crashed: ", &why].concat()),
             Heard::Said(word) => match Reply::read(&word) {
-                Some(Reply::AtGate) => self.arrive(now_ms),
-                Some(Reply::Done) => self.leave(thread, now_ms),
+                Some(Reply::AtBarrier) => self.on_barrier(now_ms),
+                Some(Reply::Done) => self.on_done(thread, now_ms),
                 None => return Err("a worker sent something that cannot be read".to_owned()),
             },
         }
         Ok(())
     }
 
-    fn order(&self, thread: u32) -> Result<(), String> {
-        let Plan { way, producers, consumers, capacity, batch, items } = self.plan;
+    fn send_command(&self, thread: u32) -> Result<(), String> {
+        let Plan { mode, producers, consumers, capacity, batch, items } = self.plan;
         let is_producer = thread < producers;
-        let role = match (way, is_producer) {
+        let role = match (mode, is_producer) {
             (Mode::Ring, true) => Role::Produces,
             (Mode::Ring, false) => Role::Consumes,
             (Mode::Messages, true) => Role::Posts,
@@ -182,25 +182,25 @@ impl Run {
         };
         let share = items / if is_producer { producers } else { consumers };
         let is_watched = items == 0;
-        let order = Order { role, thread, capacity, batch, items: share, is_watched };
+        let command = Command { role, thread, capacity, batch, items: share, is_watched };
         let ports = &self.ports[thread as usize];
-        match &self.crew[thread as usize] {
-            Some(worker) => worker.hand(&order.write(self.words.buffer(), ports), ports),
+        match &self.workers[thread as usize] {
+            Some(worker) => worker.hand(&command.write(self.words.buffer(), ports), ports),
             None => Ok(()),
         }
     }
 
-    /// Opens the gate when all workers are there.
-    fn arrive(&mut self, now_ms: f64) {
-        self.at_gate += 1;
-        if self.at_gate as usize == self.crew.len() {
+    /// Releases the start barrier once all workers have reached it.
+    fn on_barrier(&mut self, now_ms: f64) {
+        self.at_barrier += 1;
+        if self.at_barrier as usize == self.workers.len() {
             self.begun_ms = Some(now_ms);
             self.words.store(GATE, 1);
             self.words.notify(GATE, u32::MAX);
         }
     }
 
-    fn leave(&mut self, thread: u32, now_ms: f64) {
+    fn on_done(&mut self, thread: u32, now_ms: f64) {
         self.done[thread as usize] = true;
         self.settle(now_ms);
     }
@@ -209,16 +209,16 @@ impl Run {
     fn settle(&mut self, now_ms: f64) {
         let is_gone = |thread: u32| self.done[thread as usize] || self.is_dead(thread);
         let may_more_come = !(0..self.plan.producers).all(is_gone);
-        let has_ended = (0..self.crew.len() as u32).all(is_gone);
+        let has_ended = (0..self.workers.len() as u32).all(is_gone);
         if has_ended && self.ended_ms.is_none() {
             self.ended_ms = Some(now_ms);
         }
-        if self.plan.way == Mode::Ring && !may_more_come {
+        if self.plan.mode == Mode::Ring && !may_more_come {
             self.close();
         }
     }
 
-    /// Lets nothing more in.
+    /// Closes the queue, so that further puts fail.
     pub fn close(&mut self) {
         if !self.is_closed {
             self.is_closed = true;
@@ -241,17 +241,17 @@ impl Run {
 
     /// Ends the thread that is to be killed, once it has stopped where it was told to or has waited
     /// too long for that. True when a thread was ended.
-    pub fn execute(&mut self, now_ms: f64) -> bool {
+    pub fn finish_kill(&mut self, now_ms: f64) -> bool {
         let Some(Victim { thread, is_inside, since_ms }) = self.victim else { return false };
-        let state = self.seen(thread).state;
+        let state = self.status(thread).state;
         let wanted = if is_inside { State::StoppedInside } else { State::Stopped };
         let is_over = self.done[thread as usize];
-        if !is_over && state != wanted && now_ms - since_ms < LAST_WAY_MS {
+        if !is_over && state != wanted && now_ms - since_ms < KILL_TIMEOUT_MS {
             return false;
         }
         self.victim = None;
         if !is_over {
-            self.crew[thread as usize] = None;
+            self.workers[thread as usize] = None;
             supervisor::bury(&self.words, thread);
             self.settle(now_ms);
         }
@@ -270,7 +270,7 @@ impl Run {
 
     /// Whether a thread was killed.
     pub fn is_dead(&self, thread: u32) -> bool {
-        self.crew.get(thread as usize).is_some_and(Option::is_none)
+        self.workers.get(thread as usize).is_some_and(Option::is_none)
     }
 
     /// The lock that a thread shares with the others of its kind.
@@ -278,24 +278,26 @@ impl Run {
         if thread < self.plan.producers { ENTRY } else { EXIT }
     }
 
-    /// The holders of the entry's and the exit's lock.
+    /// The holders of the put lock and of the get lock.
     pub fn holders(&self) -> [Option<u32>; 2] {
         [ENTRY, EXIT].map(|lock| supervisor::holder(&self.words, lock))
     }
 
-    /// What is seen of a thread.
-    pub fn seen(&self, thread: u32) -> Seen {
+    /// A thread's status, as read from shared memory.
+    pub fn status(&self, thread: u32) -> ThreadStatus {
         let word = |word| self.words.load(of_thread(thread, word));
         let (count, timeouts) = (word(COUNT) as u32, word(TIMEOUTS) as u32);
-        Seen { state: State::of(word(STATE)), count, timeouts }
+        ThreadStatus { state: State::of(word(STATE)), count, timeouts }
     }
 
-    /// How many items went out, and how many came in, wrapping. Messages are counted now and then.
+    /// How many items were taken and how many were put, as wrapping counters. With messages, the counts are updated
+    /// only periodically.
     pub fn positions(&self) -> (u32, u32) {
-        match self.plan.way {
+        match self.plan.mode {
             Mode::Ring => (self.words.load(HEAD) as u32, self.words.load(TAIL) as u32),
             Mode::Messages => {
-                let sum = |threads: Range<u32>| threads.map(|thread| self.seen(thread).count).sum();
+                let sum =
+                    |threads: Range<u32>| threads.map(|thread| self.status(thread).count).sum();
                 let first = self.plan.producers;
                 (sum(first..first + self.plan.consumers), sum(0..first))
             }
@@ -307,7 +309,7 @@ impl Run {
         self.words.load(REPAIRS) as u32
     }
 
-    /// When the gate was opened.
+    /// When the start barrier was released.
     pub fn begun_ms(&self) -> Option<f64> {
         self.begun_ms
     }
@@ -321,7 +323,7 @@ impl Run {
     pub fn verdict(&self) -> Option<Verdict> {
         let seconds = (self.ended_ms? - self.begun_ms?) / 1e3;
         let (mut verdict, mut sums) = (Verdict { seconds, ..Verdict::default() }, [0_u64; 2]);
-        for thread in 0..self.crew.len() as u32 {
+        for thread in 0..self.workers.len() as u32 {
             if self.is_dead(thread) {
                 return None;
             }

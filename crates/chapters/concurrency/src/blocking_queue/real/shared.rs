@@ -1,9 +1,8 @@
 //! The words in a `SharedArrayBuffer`.
 //!
-//! Each access goes from wasm to JavaScript, and that is what it costs. So `Atomics` is called
-//! through functions that cannot fail (the places are the program's own, and a page that waits
-//! would be a fault of the program's), and an item is copied in one call, into a view of its slot
-//! that is made once.
+//! Each access is a call from wasm to JavaScript, which dominates its cost. So `Atomics` is imported without error
+//! handling: an index out of range, or a wait on the page's thread, would be a bug. An item is copied in one call,
+//! through a view of its slot that is created once.
 
 use super::words::{ITEM, WaitResult, Words, size, slot};
 use js_sys::{Int32Array, SharedArrayBuffer};
@@ -58,7 +57,7 @@ impl Shared {
         self
     }
 
-    /// What a worker is handed, to have the same words.
+    /// The buffer that is sent to a worker, so that it shares this memory.
     pub fn buffer(&self) -> &SharedArrayBuffer {
         &self.buffer
     }
@@ -93,8 +92,8 @@ impl Words for Shared {
         or(&self.words, at, bits);
     }
 
-    fn wait(&self, at: u32, expected: i32, patience_ms: u32) -> WaitResult {
-        let end = wait(&self.words, at, expected, f64::from(patience_ms));
+    fn wait(&self, at: u32, expected: i32, timeout_ms: u32) -> WaitResult {
+        let end = wait(&self.words, at, expected, f64::from(timeout_ms));
         match end {
             end if end == "ok" => WaitResult::Woken,
             end if end == "timed-out" => WaitResult::TimedOut,

@@ -1,11 +1,11 @@
-//! How fast items go: now, and since the beginning.
+//! Throughput: over the last second, and since the start.
 
 use std::collections::VecDeque;
 
-/// “Now” is so long, in milliseconds.
-const NOW_MS: f64 = 1_000.0;
+/// The window of the current throughput, in milliseconds.
+const WINDOW_MS: f64 = 1_000.0;
 
-/// How fast items go.
+/// Measures throughput.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Speed {
     /// Items in all.
@@ -16,13 +16,13 @@ pub struct Speed {
 }
 
 impl Speed {
-    /// Takes note of a position, which wraps, at an instant.
-    pub fn note(&mut self, begun_ms: f64, now_ms: f64, position: u32) {
+    /// Records a sample of the wrapping item counter.
+    pub fn record(&mut self, begun_ms: f64, now_ms: f64, position: u32) {
         self.begun_ms = begun_ms;
         self.total += u64::from(position.wrapping_sub(self.position));
         self.position = position;
         self.samples.push_back((now_ms, self.total));
-        while self.samples.len() > 2 && self.samples[1].0 <= now_ms - NOW_MS {
+        while self.samples.len() > 2 && self.samples[1].0 <= now_ms - WINDOW_MS {
             self.samples.pop_front();
         }
     }
@@ -49,7 +49,7 @@ mod tests {
         let mut speed = Speed::default();
         assert_eq!((speed.now(), speed.overall()), (None, None));
         for (at, position) in [(0.0, 0), (1_000.0, 100), (2_000.0, 100), (3_000.0, 400)] {
-            speed.note(0.0, at, position);
+            speed.record(0.0, at, position);
         }
         assert_eq!((speed.now(), speed.overall()), (Some(300.0), Some(400.0 / 3.0)));
     }
@@ -57,8 +57,8 @@ mod tests {
     #[test]
     fn positions_wrap_and_totals_do_not() {
         let mut speed = Speed::default();
-        speed.note(0.0, 1.0, u32::MAX);
-        speed.note(0.0, 2.0, 4);
+        speed.record(0.0, 1.0, u32::MAX);
+        speed.record(0.0, 2.0, 4);
         assert_eq!(speed.total, u64::from(u32::MAX) + 5);
     }
 }

@@ -3,7 +3,7 @@
 use super::controls::Setup;
 use super::figures::rate;
 use super::panel::UserAction;
-use super::run::{Mode, Run, Seen};
+use super::run::{Mode, Run, ThreadStatus};
 use super::speed::Speed;
 use super::words::State;
 use crate::blocking_queue::view::observed::{self, Observed, Thread};
@@ -18,7 +18,7 @@ const NOTE: &str = "Unlike the story’s queue, this one has a lock at each end.
 
 /// What is drawn.
 pub struct Stage<'a> {
-    /// What is set, for the threads before they run.
+    /// The settings, to draw the threads before they run.
     pub setup: Setup,
     /// What runs.
     pub run: Option<&'a Run>,
@@ -31,21 +31,21 @@ pub struct Stage<'a> {
 }
 
 impl Stage<'_> {
-    /// The lab's picture, for a place of so many pixels.
+    /// The lab's picture, at this width in pixels.
     pub fn picture(&self, width: u32) -> Tag {
         let Setup { producers, consumers, capacity, .. } = self.setup;
         let (head, tail) = self.run.map_or((0, 0), Run::positions);
         let capacity = match self.run.map(Run::plan) {
-            Some(plan) => (plan.way == Mode::Ring).then_some(plan.capacity),
+            Some(plan) => (plan.mode == Mode::Ring).then_some(plan.capacity),
             None => Some(capacity),
         };
-        // The two were not read at one instant.
+        // Head and tail were not read atomically, so their difference is clamped.
         let depth =
             ((tail.wrapping_sub(head) as i32).max(0) as u32).min(capacity.unwrap_or(u32::MAX));
         let holders = self.run.map_or([None; 2], Run::holders);
         let thread = |thread| Thread {
             name: self.name(thread),
-            state: self.run.map(|run| run.seen(thread).state),
+            state: self.run.map(|run| run.status(thread).state),
             holds_lock: holders.contains(&Some(thread)),
         };
         let sides =
@@ -68,16 +68,18 @@ impl Stage<'_> {
     }
 
     fn thread(&self, thread: u32) -> Tag {
-        let seen = self.run.map(|run| run.seen(thread));
-        let class = match seen.map(|seen| seen.state) {
+        let status = self.run.map(|run| run.status(thread));
+        let class = match status.map(|status| status.state) {
             Some(State::Killed) => "queue-thread dead",
             _ => "queue-thread",
         };
         let moved = if thread < self.setup.producers { " put" } else { " got" };
-        let moved = seen.map_or_else(String::new, |seen| [&count(seen.count), moved].concat());
-        let late = seen.filter(|seen| seen.timeouts > 0).map(|seen| {
-            let times = if seen.timeouts == 1 { " timeout" } else { " timeouts" };
-            tag!(span, class: "queue-late tone-lost").text([&count(seen.timeouts), times].concat())
+        let moved =
+            status.map_or_else(String::new, |status| [&count(status.count), moved].concat());
+        let late = status.filter(|status| status.timeouts > 0).map(|status| {
+            let times = if status.timeouts == 1 { " timeout" } else { " timeouts" };
+            tag!(span, class: "queue-late tone-lost")
+                .text([&count(status.timeouts), times].concat())
         });
         tag!(li, class: class)
             .key(thread)
@@ -87,20 +89,20 @@ impl Stage<'_> {
                     .text(moved)
                     .child(tag!(span, class: "queue-note").maybe(late)),
             )
-            .child(self.kill(thread, seen))
+            .child(self.kill(thread, status))
     }
 
-    fn kill(&self, thread: u32, seen: Option<Seen>) -> Tag {
-        let is_alive = seen.is_some_and(|seen| {
-            !matches!(seen.state, State::Starting | State::Done | State::Killed)
+    fn kill(&self, thread: u32, status: Option<ThreadStatus>) -> Tag {
+        let is_alive = status.is_some_and(|status| {
+            !matches!(status.state, State::Starting | State::Done | State::Killed)
         });
         let may_kill =
             is_alive && self.is_watched && self.run.is_some_and(|run| run.victim().is_none());
         let button = |is_inside: bool, text: &'static str, label: &str| {
             let label = [label, &self.name(thread)].concat();
-            let wish = UserAction::Kill(thread, is_inside);
+            let action = UserAction::Kill(thread, is_inside);
             tag!(button, class: "small", disabled: !may_kill, "aria-label": label)
-                .clicked(self.on.reform(move |_| wish))
+                .clicked(self.on.reform(move |_| action))
                 .text(text)
         };
         tag!(span, class: "queue-kill")

@@ -1,4 +1,4 @@
-//! Numbered items, and whether all of them arrived: once, in order, and whole.
+//! Numbered items, and the check that all arrived exactly once, in order and undamaged.
 
 use super::words::{ITEM, THREADS_MAX};
 use placements::hash::mix;
@@ -6,16 +6,16 @@ use placements::hash::mix;
 /// Writes item `number` of a producer: the producer, the number, and words that only this item has.
 /// They show when parts of two items were mixed.
 pub fn write(item: &mut [i32], producer: u32, number: u32) {
-    let print = print(producer, number);
+    let fingerprint = fingerprint(producer, number);
     item[0] = producer as i32;
     item[1] = number as i32;
-    for (place, word) in item.iter_mut().enumerate().skip(2) {
-        *word = (print >> place) as i32;
+    for (index, word) in item.iter_mut().enumerate().skip(2) {
+        *word = (fingerprint >> index) as i32;
     }
 }
 
 /// A fingerprint that no other item has.
-fn print(producer: u32, number: u32) -> u64 {
+fn fingerprint(producer: u32, number: u32) -> u64 {
     mix(u64::from(producer) << 32 | u64::from(number))
 }
 
@@ -35,19 +35,20 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// Counts an item in that this thread has made.
+    /// Counts an item that this thread has made.
     pub fn made(&mut self, producer: u32, number: u32) {
         self.count = self.count.wrapping_add(1);
-        self.sum = self.sum.wrapping_add(print(producer, number));
+        self.sum = self.sum.wrapping_add(fingerprint(producer, number));
     }
 
-    /// Counts items in that have arrived.
+    /// Checks and counts items that have arrived.
     pub fn arrived(&mut self, items: &[i32]) {
         for item in items.chunks_exact(ITEM as usize) {
             let (producer, number) = (item[0] as u32, item[1] as u32);
-            let mut whole = [0; ITEM as usize];
-            write(&mut whole, producer, number);
-            let Some(next) = self.next.get_mut(producer as usize).filter(|_| item == whole) else {
+            let mut expected = [0; ITEM as usize];
+            write(&mut expected, producer, number);
+            let Some(next) = self.next.get_mut(producer as usize).filter(|_| item == expected)
+            else {
                 self.torn += 1;
                 continue;
             };

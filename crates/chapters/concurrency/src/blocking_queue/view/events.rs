@@ -173,7 +173,7 @@ pub fn news<'a>(frame: &Frame<'a, BlockingQueue>) -> Option<&'a Fact> {
 
 /// Whether threads wait, and nothing will ever wake them.
 pub fn is_deadlock(frame: &Frame<'_, BlockingQueue>) -> bool {
-    frame.agenda.is_empty() && laws::may_rest(frame.model, frame.state).is_err()
+    frame.agenda.is_empty() && laws::no_deadlock(frame.model, frame.state).is_err()
 }
 
 /// What has gone wrong, in a line under the queue.

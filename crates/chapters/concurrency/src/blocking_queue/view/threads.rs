@@ -93,7 +93,7 @@ fn disc(frame: &Frame<'_, BlockingQueue>, thread: Thread, seat: Seat) -> Tag {
         Role::Hand => Colour::Ink,
     };
     let doing = match frame.state.thread(thread).doing {
-        Activity::Gone if frame.model.is_told(thread) => Activity::Away,
+        Activity::Gone if frame.model.is_user_driven(thread) => Activity::Away,
         doing => doing,
     };
     let is_killed = doing == Activity::Killed || frame.state.is_dead;

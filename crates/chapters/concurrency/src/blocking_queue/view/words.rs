@@ -82,7 +82,7 @@ fn activity(
         (Activity::Enter | Activity::Queue, _) => ("wants the lock", Colour::Soft),
         (Activity::Killed, _) if state.holds(thread) => ("killed with the lock", Colour::Lost),
         (Activity::Killed, _) => ("killed", Colour::Lost),
-        (Activity::Gone, _) if frame.model.is_told(thread) => {
+        (Activity::Gone, _) if frame.model.is_user_driven(thread) => {
             (either("ready to put", "ready to get"), Colour::Soft)
         }
         (Activity::Gone, _) => ("has ended", Colour::Soft),

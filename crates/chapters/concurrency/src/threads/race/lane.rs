@@ -8,7 +8,7 @@ use crate::threads::state::{Lifecycle, State};
 use kernel::{Cue, Deed, Machine, Model, Span, Time};
 use lab_kit::steps::Second;
 
-/// Who runs the job.
+/// The threads or processes that run the job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Runner {
     OneThread,
@@ -52,7 +52,7 @@ pub(super) enum Activity {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Lane {
     pub runner: Runner,
-    /// For each worker, the instants from which it did something else. `None` is its end.
+    /// For each worker, the times at which its activity changed. `None` marks its end.
     pub workers: Vec<Vec<(Span, Option<Activity>)>>,
     pub took: Span,
     /// When the first worker crashed.
@@ -90,12 +90,12 @@ impl Lane {
             } else {
                 world.advance(Time::END, 1, None);
             }
-            lane.note(world.now().since(Time::ZERO), world.state());
+            lane.record(world.now().since(Time::ZERO), world.state());
         }
         lane
     }
 
-    fn note(&mut self, now: Span, state: &State) {
+    fn record(&mut self, now: Span, state: &State) {
         (self.took, self.finished) = (now, 0);
         for (id, changes) in (FIRST_WORKER..).zip(&mut self.workers) {
             let activity = match state.thread(id).life {

@@ -1,7 +1,7 @@
 //! The lab's second model: one job, run in three ways side by side.
 //!
-//! It has no rule of its own. Each lane is a run of [`Threads`](super::Threads), played to its end when the job
-//! starts. This model only tells when each lane ends.
+//! It has no rules of its own. Each lane is a run of [`Threads`](super::Threads), simulated to its end when the job
+//! starts. This model only reports when each lane ends.
 
 mod lane;
 mod steps;

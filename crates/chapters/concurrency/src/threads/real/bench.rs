@@ -17,27 +17,27 @@ pub struct Round {
     next: u32,
     results: Vec<Option<u32>>,
     shares: Vec<u32>,
-    /// Threads that take parts by themselves and are not through yet.
-    taking: u32,
+    /// Threads that take parts from shared memory and have not finished yet.
+    active_threads: u32,
 }
 
 impl Round {
-    /// Begins one, at this many milliseconds.
+    /// Begins a measurement at `now_ms`.
     pub fn new(job: Job, step: Step, now_ms: f64) -> Round {
-        let (way, count) = step;
+        let (mode, count) = step;
         Round {
             job,
             step,
-            memory: (way == Mode::Shared).then(|| Memory::new(job)),
+            memory: (mode == Mode::Shared).then(|| Memory::new(job)),
             began_ms: now_ms,
             next: 0,
             results: vec![None; job.parts() as usize],
             shares: vec![0; count as usize],
-            taking: count,
+            active_threads: count,
         }
     }
 
-    /// The next part to hand out; `None` where all are.
+    /// The next part to dispatch, or `None` if none is left.
     pub fn take(&mut self) -> Option<u32> {
         let part = self.next;
         self.next += 1;
@@ -45,9 +45,9 @@ impl Round {
     }
 
     /// A thread has done a part.
-    pub fn note(&mut self, thread: u32, part: u32, result: u32) {
-        if let Some(place) = self.results.get_mut(part as usize) {
-            *place = Some(result);
+    pub fn record(&mut self, thread: u32, part: u32, result: u32) {
+        if let Some(slot) = self.results.get_mut(part as usize) {
+            *slot = Some(result);
         }
         if let Some(share) = self.shares.get_mut(thread as usize) {
             *share += 1;
@@ -55,18 +55,18 @@ impl Round {
     }
 
     /// A thread that takes parts by itself found none left.
-    pub fn is_through(&mut self) {
-        self.taking -= 1;
+    pub fn on_thread_done(&mut self) {
+        self.active_threads -= 1;
     }
 
-    /// The parts that were signed for in the shared memory since the last look.
-    pub fn harvest(&mut self) -> Vec<u32> {
+    /// Records and returns the parts that were completed in shared memory since the last call.
+    pub fn collect_results(&mut self) -> Vec<u32> {
         let Some(memory) = self.memory.take() else { return Vec::new() };
         let open = (0..self.job.parts()).filter(|part| self.results[*part as usize].is_none());
-        let signed = |part: u32| Some((part, memory.owner(part)?));
-        let fresh: Vec<_> = open.filter_map(signed).collect();
+        let completed = |part: u32| Some((part, memory.owner(part)?));
+        let fresh: Vec<_> = open.filter_map(completed).collect();
         for (part, thread) in &fresh {
-            self.note(*thread, *part, memory.result(*part));
+            self.record(*thread, *part, memory.result(*part));
         }
         self.memory = Some(memory);
         fresh.into_iter().map(|(part, _)| part).collect()
@@ -79,11 +79,11 @@ impl Round {
 
     /// Whether all parts are done, and every thread has reported it.
     pub fn is_over(&self) -> bool {
-        let is_taken = self.memory.is_none() || self.taking == 0;
+        let is_taken = self.memory.is_none() || self.active_threads == 0;
         is_taken && self.results.iter().all(Option::is_some)
     }
 
-    /// What the parts that are done come to.
+    /// The combined result of the finished parts.
     pub fn total(&self) -> u32 {
         let results: Vec<u32> = self.results.iter().flatten().copied().collect();
         self.job.total(&results)
@@ -91,10 +91,10 @@ impl Round {
 
     /// What was measured, when it ended at this many milliseconds.
     pub fn row(self, end_ms: f64, frames: Frames) -> Row {
-        let (way, count) = self.step;
-        let is_counted = way != Mode::Page && self.job.kind != Kind::Waits;
+        let (mode, count) = self.step;
+        let is_counted = mode != Mode::Page && self.job.kind != Kind::Waits;
         Row {
-            way,
+            mode,
             count,
             wall_ms: end_ms - self.began_ms,
             freeze_ms: frames.longest_ms,
@@ -118,7 +118,7 @@ mod tests {
         let mut taken = Vec::new();
         while let Some(part) = round.take() {
             assert!(!round.is_over());
-            round.note(part % 2, part, 10);
+            round.record(part % 2, part, 10);
             taken.push(part);
         }
         assert_eq!(taken, (0..100).collect::<Vec<_>>());
@@ -133,7 +133,7 @@ mod tests {
     fn what_nobody_handed_out_harms_nothing() {
         let job = Job { kind: Kind::Waits, size: Size::Small };
         let mut round = Round::new(job, (Mode::Page, 1), 0.0);
-        round.note(7, 700, 1);
+        round.record(7, 700, 1);
         assert_eq!(round.done(), 0);
         assert!(!round.is_over());
     }

@@ -9,8 +9,8 @@ use crate::threads::job::{Job, SIDE};
 /// Bytes of a pixel: red, green, blue, and how opaque it is.
 const RGBA: usize = 4;
 
-/// Draws one part where it belongs. How dark a pixel is becomes how opaque it is, so that the sheet
-/// shows through and both themes can take the same pixels.
+/// Draws one part at its position. A pixel's darkness becomes its opacity, so that the background shows through and
+/// both themes can use the same pixels.
 pub fn paint(canvas: &NodeRef, job: Job, part: u32, pixels: &[u8]) {
     let Some(context) = context(canvas) else { return };
     let mut bytes = vec![0; pixels.len() * RGBA];

@@ -1,4 +1,4 @@
-//! What a person chooses.
+//! The form that chooses the job and starts the measurement.
 
 use lab_kit::measure::numbers::large;
 use web_sys::HtmlSelectElement;
@@ -10,7 +10,7 @@ use super::panel::UserAction;
 use super::rows::COUNTS;
 use crate::threads::job::{Job, Kind, Size};
 
-/// What is chosen.
+/// The form's current values.
 pub struct Form {
     /// The job.
     pub job: Job,
@@ -18,7 +18,7 @@ pub struct Form {
     pub most: u32,
     /// Whether it is being measured.
     pub is_busy: bool,
-    /// Hears what is wanted.
+    /// Called with each user action.
     pub on: Callback<UserAction>,
 }
 
@@ -42,13 +42,13 @@ impl Form {
             .child(self.select(("threads-most", "Workers, at most"), counts, |at| {
                 UserAction::Most(COUNTS[(at + 1) % COUNTS.len()])
             }));
-        let (class, wish, label) = if self.is_busy {
+        let (class, action, label) = if self.is_busy {
             ("", UserAction::Stop, "Stop")
         } else {
             ("go", UserAction::Start, "Measure")
         };
         // One button for both, so that it keeps the focus.
-        let go = tag!(button, class: class).clicked(self.on.reform(move |_| wish)).text(label);
+        let go = tag!(button, class: class).clicked(self.on.reform(move |_| action)).text(label);
         tag!(div, class: "threads-form").child(row.child(go))
     }
 
@@ -56,17 +56,17 @@ impl Form {
         &self,
         (id, label): (&'static str, &'static str),
         options: impl IntoIterator<Item = (AttrValue, bool)>,
-        wish: fn(usize) -> UserAction,
+        action: fn(usize) -> UserAction,
     ) -> Tag {
-        let hear = self.on.reform(move |event: Event| {
+        let on_change = self.on.reform(move |event: Event| {
             let select = event.target_unchecked_into::<HtmlSelectElement>();
-            wish(usize::try_from(select.selected_index()).unwrap_or(0))
+            action(usize::try_from(select.selected_index()).unwrap_or(0))
         });
         let option = |(label, is_chosen): (AttrValue, bool)| {
             tag!(option, selected: is_chosen).key(label.to_string()).text(label)
         };
         let select = tag!(select, id: id, disabled: self.is_busy)
-            .changed(hear)
+            .changed(on_change)
             .children(options.into_iter().map(option));
         let label = tag!(label, "for": id).text(label);
         tag!(div, class: "threads-choice").child(label).child(select)

@@ -1,5 +1,4 @@
-//! The frames of the page, and those that did not come: what a person feels of a thread that is
-//! busy.
+//! Measures missed animation frames, which is how a user notices a busy main thread.
 
 /// From one frame to the next, at sixty a second, in milliseconds.
 const FRAME_MS: f64 = 1_000.0 / 60.0;
@@ -19,14 +18,13 @@ pub struct Frames {
     pub longest_ms: f64,
     /// How many frames there should have been and were not.
     pub missed: u32,
-    /// When the page stood still, and for how long, in milliseconds since the beginning; so many
-    /// of the first as are kept.
+    /// The start and duration of each freeze, in milliseconds since the beginning. Only the first few are kept.
     pub freezes: Vec<(f64, f64)>,
 }
 
 impl Frames {
     /// A frame has come, at this many milliseconds.
-    pub fn note(&mut self, now_ms: f64) {
+    pub fn record(&mut self, now_ms: f64) {
         if let Some(last_ms) = self.last_ms.replace(now_ms) {
             let gap_ms = now_ms - last_ms;
             self.longest_ms = self.longest_ms.max(gap_ms);
@@ -56,7 +54,7 @@ mod tests {
 
     fn of(instants: &[f64]) -> Frames {
         let mut frames = Frames::default();
-        instants.iter().for_each(|now_ms| frames.note(*now_ms));
+        instants.iter().for_each(|now_ms| frames.record(*now_ms));
         frames
     }
 
@@ -82,7 +80,7 @@ mod tests {
         let mut frames = of(&[0.0, 500.0]);
         frames.restart();
         assert_eq!((frames.longest_ms, frames.missed), (0.0, 0));
-        frames.note(600.0);
+        frames.record(600.0);
         assert_eq!((frames.longest_ms, frames.missed), (100.0, 5));
         assert_eq!(frames.freezes, [(0.0, 100.0)]);
     }

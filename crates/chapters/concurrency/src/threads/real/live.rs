@@ -1,5 +1,5 @@
 //! What is seen while it is measured: the picture or the number, what is going on, the meter of
-//! frames, and how long each way took.
+//! frames, and how long each mode took.
 
 use kernel::decimal::fixed;
 use lab_kit::measure::numbers::{counted, large};
@@ -12,16 +12,16 @@ use super::rows::{Mode, Row, Step};
 use super::strips::strips;
 use crate::threads::job::{Job, Kind};
 
-/// What is going on.
-pub enum Said {
+/// The status of the measurement.
+pub enum Status {
     /// Nothing yet.
     Idle,
-    /// Nothing yet; whether the companion is there to be waited for.
+    /// A job of waits has not started. The flag says whether the companion server is available.
     IdleWaits(bool),
     /// So many workers start.
-    Hiring(u32),
-    /// The page comes to rest before this.
-    Resting(Step, Kind),
+    Starting(u32),
+    /// A pause before this step, so that the page is idle.
+    Settling(Step, Kind),
     /// It is measured.
     Running(Step, Kind),
     /// The measurement is over, with this verdict.
@@ -40,9 +40,9 @@ pub struct Live<'a> {
     pub hand: &'a NodeRef,
     /// The page's frames.
     pub frames: &'a Frames,
-    /// What is going on.
-    pub said: Said,
-    /// How many parts are done, and what they come to.
+    /// The status of the measurement.
+    pub status: Status,
+    /// How many parts are done, and their combined result.
     pub done: Option<(u32, u32)>,
     /// What was measured so far.
     pub rows: &'a [Row],
@@ -53,7 +53,7 @@ pub struct Live<'a> {
 impl Live<'_> {
     /// Draws what is going on: in a sentence, and as a picture.
     pub fn draw(self) -> (Tag, Tag) {
-        let (said, tone) = self.said.words();
+        let (status, tone) = self.status.words();
         let parts = self.job.parts();
         let (done, total) = self.done.unwrap_or_default();
         let progress = tag!(progress, max: parts, value: done, "aria-label": "Parts done");
@@ -66,7 +66,7 @@ impl Live<'_> {
             .child(self.meter())
             .child(strips(self.rows, self.job.kind, self.width));
         let picture = tag!(div, class: "threads-live").child(self.product(total)).child(beside);
-        (tag!(p, class: tone, role: "status").text(said), picture)
+        (tag!(p, class: tone, role: "status").text(status), picture)
     }
 
     /// What the job makes: a picture, or a number.
@@ -90,7 +90,7 @@ impl Live<'_> {
         }
     }
 
-    /// The meter of frames: its hand turns with each of them, so it stands when they stop.
+    /// The frame meter. Its hand turns with each frame, so it stops while the page is frozen.
     fn meter(&self) -> Tag {
         let hand = tag!(line, class: "hand", x1: "0", y1: "4", x2: "0", y2: "-19")
             .node_ref(self.hand.clone());
@@ -118,36 +118,36 @@ fn number(key: &'static str, number: u32, what: &str) -> Tag {
         .child(tag!(p, class: "soft").text(what.to_owned()))
 }
 
-impl Said {
-    /// In words, and the class of their role.
+impl Status {
+    /// The status as text, and its CSS class.
     fn words(&self) -> (String, &'static str) {
         match self {
-            Said::Idle => (
+            Status::Idle => (
                 "Ready. Press “Measure”: the page computes the job alone, and then on workers."
                     .to_owned(),
                 "",
             ),
-            Said::IdleWaits(true) => {
+            Status::IdleWaits(true) => {
                 ("Ready. Each part waits for the server’s slow response.".to_owned(), "")
             }
-            Said::IdleWaits(false) => (
+            Status::IdleWaits(false) => (
                 "Ready. Each part waits for a timer, because no server answers here.".to_owned(),
                 "",
             ),
-            Said::Hiring(count) => (["Starting ", &count.to_string(), " workers"].concat(), ""),
-            Said::Resting((way, count), kind) => {
-                (["Next: ", &doing(*way, *count, *kind)].concat(), "")
+            Status::Starting(count) => (["Starting ", &count.to_string(), " workers"].concat(), ""),
+            Status::Settling((mode, count), kind) => {
+                (["Next: ", &doing(*mode, *count, *kind)].concat(), "")
             }
-            Said::Running((way, count), kind) => (doing(*way, *count, *kind), ""),
-            Said::Done(verdict) => (verdict.clone(), ""),
-            Said::Failed(why) => (["Measuring failed: ", why, "."].concat(), "error"),
+            Status::Running((mode, count), kind) => (doing(*mode, *count, *kind), ""),
+            Status::Done(verdict) => (verdict.clone(), ""),
+            Status::Failed(why) => (["Measuring failed: ", why, "."].concat(), "error"),
         }
     }
 }
 
-fn doing(way: Mode, count: u32, kind: Kind) -> String {
+fn doing(mode: Mode, count: u32, kind: Kind) -> String {
     let count = count.to_string();
-    match (way, kind) {
+    match (mode, kind) {
         (Mode::Page, Kind::Waits) => ["The page’s own thread, waits at once: ", &count].concat(),
         (Mode::Page, _) => "The page’s own thread".to_owned(),
         (Mode::Shared, _) => ["Workers sharing memory: ", &count].concat(),

@@ -1,9 +1,8 @@
 //! The memory that the page and its workers share while they do a job.
 //!
-//! Words of 32 bits first: the number of the next free part; for each part, the thread that has
-//! done it (its number plus one, or 0 while the part is not done) and the result. Then the pixels,
-//! part by part. A thread writes pixels and result before it signs for the part, so a thread that
-//! sees the signature sees the whole result.
+//! The layout begins with 32-bit words: the number of the next free part; for each part, its owner (the number of the
+//! thread that did it plus one, or 0 while it is not done); and each part's result. The pixels follow, part by part. A
+//! thread writes pixels and result before the owner, so a thread that sees the owner sees the whole result.
 
 use js_sys::{Atomics, Int32Array, SharedArrayBuffer, Uint8Array};
 
@@ -46,7 +45,7 @@ impl Memory {
         }
     }
 
-    /// What a worker is handed, to have the same memory.
+    /// The buffer that is sent to a worker, so that it shares this memory.
     pub fn buffer(&self) -> &SharedArrayBuffer {
         &self.buffer
     }
@@ -57,7 +56,7 @@ impl Memory {
         (part < self.parts).then_some(part)
     }
 
-    /// Puts in its place what came of a part, and signs for it.
+    /// Writes a part's pixels and result, and then marks the part as done by this thread.
     pub fn put(&self, thread: u32, part: u32, result: u32, pixels: &[u8]) {
         if !pixels.is_empty() {
             let start = part * PART_BYTES;
@@ -72,7 +71,7 @@ impl Memory {
         (self.load(HEAD + part) as u32).checked_sub(1)
     }
 
-    /// What came of a part.
+    /// The result of a part.
     pub fn result(&self, part: u32) -> u32 {
         self.load(HEAD + self.parts + part) as u32
     }
@@ -88,7 +87,7 @@ impl Memory {
     }
 
     fn store(&self, word: u32, value: i32) {
-        // It fails outside the buffer alone, and the words of all parts lie within.
+        // This fails only for an index out of range, and the words of all parts are in range.
         let _ = Atomics::store(&self.words, word, value);
     }
 }

@@ -3,13 +3,13 @@
 
 mod bench;
 mod canvas;
-mod crew;
+mod command;
 mod form;
 mod frames;
 mod live;
 mod memory;
-mod order;
 mod panel;
+mod pool;
 mod report;
 mod rows;
 mod strips;
@@ -24,7 +24,7 @@ use lab_kit::{Chunk, chunk};
 
 /// The panel, and what its workers do.
 pub static REAL: Chunk<Real> = chunk!(real_threads: Real = Real {
-    panel: |ground| html!(<panel::Panel ground={ground.clone()} />),
+    panel: |context| html!(<panel::Panel context={context.clone()} />),
     style: include_str!("style.css"),
     work: work::work,
 });

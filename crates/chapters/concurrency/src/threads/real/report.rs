@@ -23,23 +23,23 @@ const WIDE: u32 = 1_000;
 const GAP: u32 = 40;
 /// A browser keeps no more connections to a host.
 const CONNECTIONS: u32 = 6;
-/// From this serial part on, to the tenth of a per cent, nothing was gained.
+/// A serial fraction from this value on rounds to 100.0 %, which means no speed-up.
 const NO_GAIN: f64 = 0.9995;
 /// Steps of a curve from one thread to the next.
 const FINE: u32 = 4;
 
-/// Draws it, as far as there is anything.
-pub fn report(rows: &[Row], job: Job, started: Option<(u32, f64)>, ground: &PanelContext) -> Tag {
+/// Draws the report. It is hidden until something is measured.
+pub fn report(rows: &[Row], job: Job, started: Option<(u32, f64)>, context: &PanelContext) -> Tag {
     let section = tag!(section, class: "threads-report", "aria-label": "What was measured", hidden: rows.is_empty());
     let numbers = tag!(div, class: "threads-numbers")
-        .child(table(rows, job, ground))
-        .child(told(rows, job, started, ground));
-    let plot = (rows.len() > 2 && ground.width > 0).then(|| plot(rows, job, ground));
+        .child(table(rows, job, context))
+        .child(summary(rows, job, started, context));
+    let plot = (rows.len() > 2 && context.width > 0).then(|| plot(rows, job, context));
     section.child(numbers).child(tag!(div, class: "threads-plot").maybe(plot))
 }
 
-fn table(rows: &[Row], job: Job, ground: &PanelContext) -> Tag {
-    const HEADS: [(&str, &str); 7] = [
+fn table(rows: &[Row], job: Job, context: &PanelContext) -> Tag {
+    const HEADERS: [(&str, &str); 7] = [
         ("at once", ""),
         ("time, ms", ""),
         ("speed-up", ""),
@@ -48,22 +48,22 @@ fn table(rows: &[Row], job: Job, ground: &PanelContext) -> Tag {
         ("Karp–Flatt", "spare"),
         ("longest freeze", ""),
     ];
-    let head = HEADS.iter().map(|(name, class)| {
+    let head = HEADERS.iter().map(|(name, class)| {
         let class = if *class == "spare" { "spare" } else { "" };
         tag!(th, scope: "col", class: class).key(*name).text(*name)
     });
-    let ways = [Mode::Page, Mode::Shared, Mode::Copies];
-    let bodies = ways.into_iter().filter(|way| rows.iter().any(|row| row.way == *way));
-    let body = |way: Mode| {
-        let serial = serial_part(rows, way, job.kind, ground.cores);
+    let modes = [Mode::Page, Mode::Shared, Mode::Copies];
+    let bodies = modes.into_iter().filter(|mode| rows.iter().any(|row| row.mode == *mode));
+    let body = |mode: Mode| {
+        let serial = serial_part(rows, mode, job.kind, context.cores);
         let head = tag!(tr, class: "threads-way")
             .key("way")
-            .child(tag!(th, scope: "rowgroup", colspan: HEADS.len()).text(way.name(job.kind)));
-        let of_way = rows.iter().filter(|row| row.way == way);
+            .child(tag!(th, scope: "rowgroup", colspan: HEADERS.len()).text(mode.name(job.kind)));
+        let of_mode = rows.iter().filter(|row| row.mode == mode);
         tag!(tbody)
-            .key(way as usize)
+            .key(mode as usize)
             .child(head)
-            .children(of_way.map(|row| line(rows, row, serial)))
+            .children(of_mode.map(|row| line(rows, row, serial)))
     };
     let caption =
         tag!(caption, class: "unseen").text("Time, speed-up and frozen frames of each way");
@@ -96,16 +96,16 @@ fn line(rows: &[Row], row: &Row, serial: Option<f64>) -> Tag {
 }
 
 /// What the numbers say, in sentences.
-fn told(rows: &[Row], job: Job, started: Option<(u32, f64)>, ground: &PanelContext) -> Tag {
-    let ways = [Mode::Page, Mode::Shared, Mode::Copies];
-    let serial = |way: Mode| {
-        let serial = serial_part(rows, way, job.kind, ground.cores)?;
-        Some(sentence(law_in_words(way.name(job.kind), serial)))
+fn summary(rows: &[Row], job: Job, started: Option<(u32, f64)>, context: &PanelContext) -> Tag {
+    let modes = [Mode::Page, Mode::Shared, Mode::Copies];
+    let serial = |mode: Mode| {
+        let serial = serial_part(rows, mode, job.kind, context.cores)?;
+        Some(sentence(law_in_words(mode.name(job.kind), serial)))
     };
-    let shares = |way: Mode| {
-        let row = rows.iter().rfind(|row| row.way == way && row.shares.len() > 1)?;
+    let shares = |mode: Mode| {
+        let row = rows.iter().rfind(|row| row.mode == mode && row.shares.len() > 1)?;
         let shares: Vec<_> = row.shares.iter().map(u32::to_string).collect();
-        let who = [&row.count.to_string(), " ", way.name(job.kind)].concat();
+        let who = [&row.count.to_string(), " ", mode.name(job.kind)].concat();
         Some(aside([&who, " did ", &shares.join(" + "), " parts."].concat()))
     };
     let start = |(count, ms): (u32, f64)| {
@@ -118,9 +118,9 @@ fn told(rows: &[Row], job: Job, started: Option<(u32, f64)>, ground: &PanelConte
     let most = rows.iter().map(|row| row.count).max().unwrap_or(1);
     tag!(div, class: "threads-told")
         .maybe(rows.first().map(|row| result(row, job, agree(rows))))
-        .children(ways.into_iter().filter_map(serial))
-        .children(ways.into_iter().filter_map(shares))
-        .maybe(bound(job, most, ground).map(aside))
+        .children(modes.into_iter().filter_map(serial))
+        .children(modes.into_iter().filter_map(shares))
+        .maybe(bound(job, most, context).map(aside))
         .maybe(started.map(start))
 }
 
@@ -132,7 +132,7 @@ fn aside(text: String) -> Tag {
     tag!(p, class: "soft").text(text)
 }
 
-/// Whether all ways came to the same, and to what.
+/// Says whether all modes gave the same result, and which.
 fn result(row: &Row, job: Job, do_agree: bool) -> Tag {
     if !do_agree {
         let text = "✕ The results differ, so the ways did not do the same job.";
@@ -147,15 +147,15 @@ fn result(row: &Row, job: Job, do_agree: bool) -> Tag {
 }
 
 /// What else limits the speed-up, where it limits some rows.
-fn bound(job: Job, most: u32, ground: &PanelContext) -> Option<String> {
-    if job.kind != Kind::Waits && most > ground.cores {
-        let cores = ground.cores.to_string();
+fn bound(job: Job, most: u32, context: &PanelContext) -> Option<String> {
+    if job.kind != Kind::Waits && most > context.cores {
+        let cores = context.cores.to_string();
         let text = " threads at once. More computing threads have to share processors, which \
                     Amdahl’s law does not consider. So the serial part is estimated without those \
                     rows.";
         return Some(["This browser reports that the machine runs ", &cores, text].concat());
     }
-    let is_six = job.kind == Kind::Waits && ground.has_companion && most > CONNECTIONS;
+    let is_six = job.kind == Kind::Waits && context.has_companion && most > CONNECTIONS;
     is_six.then(|| {
         "A browser keeps at most six connections to one host (HTTP/1.1). With more than six \
          threads, some have to wait for a connection."
@@ -163,11 +163,11 @@ fn bound(job: Job, most: u32, ground: &PanelContext) -> Option<String> {
     })
 }
 
-fn law_in_words(way: &str, serial: f64) -> String {
+fn law_in_words(mode: &str, serial: f64) -> String {
     if serial >= NO_GAIN {
         let text = ": no faster than one thread alone. Dividing the job cost as much as it gained, \
                     or the machine had other work to do.";
-        return [way, text].concat();
+        return [mode, text].concat();
     }
     let limit = if serial < 0.001 {
         "sets no limit that matters here".to_owned()
@@ -177,7 +177,7 @@ fn law_in_words(way: &str, serial: f64) -> String {
     };
     let percent = precise_percentage(serial, 2);
     [
-        way,
+        mode,
         ": about ",
         &percent,
         " of the work seems to be serial, that is, done by one thread alone. Amdahl’s law then ",
@@ -193,27 +193,27 @@ fn hexadecimal(number: u32) -> String {
 }
 
 /// Measured points over the curve of the law.
-fn plot(rows: &[Row], job: Job, ground: &PanelContext) -> Tag {
+fn plot(rows: &[Row], job: Job, context: &PanelContext) -> Tag {
     let most = rows.iter().map(|row| row.count).max().unwrap_or(1);
-    let ways = [(Mode::Page, Tone::Plain), (Mode::Shared, Tone::Lock), (Mode::Copies, Tone::Wait)];
+    let modes = [(Mode::Page, Tone::Plain), (Mode::Shared, Tone::Lock), (Mode::Copies, Tone::Wait)];
     let mut layers = Vec::new();
-    for (way, tone) in ways {
-        let of_way: Vec<_> = rows.iter().filter(|row| row.way == way).collect();
-        let marks: Vec<_> = of_way
+    for (mode, tone) in modes {
+        let of_mode: Vec<_> = rows.iter().filter(|row| row.mode == mode).collect();
+        let marks: Vec<_> = of_mode
             .iter()
             .filter_map(|row| point(rows, row))
             .map(|point| Mark { x: point.threads.into(), y: point.speedup, interval: None })
             .collect();
-        if let Some(serial) = serial_part(rows, way, job.kind, ground.cores) {
+        if let Some(serial) = serial_part(rows, mode, job.kind, context.cores) {
             let at = |step: u32| f64::from(step) / f64::from(FINE);
             let curve = (FINE..=most * FINE).map(|step| (at(step), amdahl(serial, at(step))));
             layers.push(Layer::toned("", tone, Shape::Reference(curve.collect())));
         }
         if marks.len() > 1 {
-            layers.push(Layer::toned(way.name(job.kind), tone, Shape::Points(marks)));
+            layers.push(Layer::toned(mode.name(job.kind), tone, Shape::Points(marks)));
         }
     }
-    let width = if ground.width >= WIDE { (ground.width - GAP) / 2 } else { ground.width };
+    let width = if context.width >= WIDE { (context.width - GAP) / 2 } else { context.width };
     let plot = Plot {
         x: Axis { reach: Some((1.0, f64::from(most))), ..Axis::even("threads") },
         y: Axis::from_zero("speed-up over one thread"),

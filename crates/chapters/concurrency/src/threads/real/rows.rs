@@ -20,7 +20,7 @@ pub enum Mode {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     /// Which threads did the job.
-    pub way: Mode,
+    pub mode: Mode,
     /// How many threads, or how many waits at once on the page's own.
     pub count: u32,
     /// How long it took, in milliseconds.
@@ -31,16 +31,16 @@ pub struct Row {
     pub missed: u32,
     /// When the page was frozen, and for how long, in milliseconds since the beginning.
     pub freezes: Vec<(f64, f64)>,
-    /// What came of the job.
+    /// The job's result.
     pub result: u32,
     /// How many parts each worker did; empty where this was not counted.
     pub shares: Vec<u32>,
 }
 
-/// What is to be measured next: the way, and how many do it.
+/// One measurement to make: the mode, and the number of threads.
 pub type Step = (Mode, u32);
 
-/// Of how many workers the panel tells.
+/// The numbers of workers that are measured.
 pub const COUNTS: [u32; 6] = [1, 2, 3, 4, 6, 8];
 
 impl Mode {
@@ -72,7 +72,7 @@ impl Mode {
 /// needs no memory, and the page's thread can wait for several things at once.
 pub fn plan(kind: Kind, most: u32, is_isolated: bool) -> Vec<Step> {
     let counts = || COUNTS.into_iter().filter(move |count| *count <= most);
-    let of = |way: Mode| counts().map(move |count| (way, count));
+    let of = |mode: Mode| counts().map(move |count| (mode, count));
     match kind {
         Kind::Waits => of(Mode::Page).chain(of(Mode::Copies)).collect(),
         Kind::Picture | Kind::Primes => {
@@ -85,19 +85,19 @@ pub fn plan(kind: Kind, most: u32, is_isolated: bool) -> Vec<Step> {
 /// The speed-up of a row over one thread that does everything: the page's own, with one thing at a
 /// time. Compared with one worker, the cost of sharing out would not show.
 pub fn point(rows: &[Row], row: &Row) -> Option<Point> {
-    let alone = rows.iter().find(|row| row.way == Mode::Page && row.count == 1)?;
+    let alone = rows.iter().find(|row| row.mode == Mode::Page && row.count == 1)?;
     Point::of(row.count, alone.wall_ms, row.wall_ms)
 }
 
-/// The serial part of a way, by the points that the law speaks of: what computes needs a core for
-/// each thread.
-pub fn serial_part(rows: &[Row], way: Mode, kind: Kind, cores: u32) -> Option<f64> {
-    let is_within = |row: &&Row| row.way == way && (kind == Kind::Waits || row.count <= cores);
+/// The estimated serial fraction of a mode. For a CPU-bound job, rows with more threads than cores are left out,
+/// because Amdahl's law assumes a core per thread.
+pub fn serial_part(rows: &[Row], mode: Mode, kind: Kind, cores: u32) -> Option<f64> {
+    let is_within = |row: &&Row| row.mode == mode && (kind == Kind::Waits || row.count <= cores);
     let points: Vec<_> = rows.iter().filter(is_within).filter_map(|row| point(rows, row)).collect();
     timing::serial_part(&points)
 }
 
-/// Whether all ways came to the same.
+/// Whether all modes gave the same result.
 pub fn agree(rows: &[Row]) -> bool {
     rows.windows(2).all(|pair| pair[0].result == pair[1].result)
 }
@@ -106,9 +106,9 @@ pub fn agree(rows: &[Row]) -> bool {
 pub(super) mod tests {
     use super::*;
 
-    pub fn row(way: Mode, count: u32, wall_ms: f64) -> Row {
+    pub fn row(mode: Mode, count: u32, wall_ms: f64) -> Row {
         Row {
-            way,
+            mode,
             count,
             wall_ms,
             freeze_ms: 0.0,

@@ -1,4 +1,4 @@
-//! How long each way took, as bars over one time, with the times at which the page stood still.
+//! How long each mode took, as bars on one time axis, with the periods in which the page was frozen.
 
 use kernel::decimal::fixed;
 use widgets::tag;
@@ -15,7 +15,7 @@ const TIME: f64 = 68.0;
 /// The bars grow no longer.
 const WIDTH_MAX: u32 = 560;
 
-/// Draws them. The table has the same numbers, so a reader of the screen needs none of this.
+/// Draws the bars. They are hidden from screen readers, because the table has the same numbers.
 pub fn strips(rows: &[Row], kind: Kind, width: u32) -> Tag {
     let width = f64::from(width.clamp(280, WIDTH_MAX));
     let longest = rows.iter().map(|row| row.wall_ms).fold(1.0, f64::max);
@@ -30,7 +30,7 @@ pub fn strips(rows: &[Row], kind: Kind, width: u32) -> Tag {
         let frozen = |&(from_ms, for_ms): &(f64, f64)| {
             bar("frozen", from_ms, for_ms.min((row.wall_ms - from_ms).max(0.0)), 14.0)
         };
-        let label = row.way.label(row.count, kind);
+        let label = row.mode.label(row.count, kind);
         let time = [&fixed(row.wall_ms, 0), " ms"].concat();
         let end = LABEL + row.wall_ms * scale + 8.0;
         tag!(g)

@@ -1,4 +1,4 @@
-//! What a measurement comes to: several workers compared with one thread.
+//! The verdict of a measurement: several workers compared with one thread.
 
 use kernel::decimal::fixed;
 
@@ -16,8 +16,8 @@ pub fn verdict(rows: &[Row], kind: Kind) -> String {
     if !agree(rows) {
         return "The results differ, so the times cannot be compared.".to_owned();
     }
-    let speed = |way: Mode| {
-        let row = rows.iter().find(|row| (row.way, row.count) == (way, count))?;
+    let speed = |mode: Mode| {
+        let row = rows.iter().find(|row| (row.mode, row.count) == (mode, count))?;
         Some(point(rows, row).map_or("too fast to time".to_owned(), |it| compared(it.speedup)))
     };
     let (start, clauses) = if kind == Kind::Waits {

@@ -9,17 +9,17 @@ use yew::Callback;
 
 use crate::threads::job::Job;
 
-/// The slow answer of a part. Every part has an address of its own, because a browser asks for the
-/// same address once at a time.
+/// The URL of a part's slow response. Each part has its own, because a browser sends requests for the same URL one
+/// after the other.
 pub fn address(job: Job, part: u32) -> String {
     ["slow?ms=", &job.wait_ms().unwrap_or_default().to_string(), "&part=", &part.to_string()]
         .concat()
 }
 
-/// What a status says: an answer came, or none, or one that is no wait.
+/// Checks the HTTP status of a slow response. Status 0 means that no response came.
 ///
 /// # Errors
-/// A sentence, where there was no wait.
+/// A message for the user, if the status is not 200.
 pub fn answered(status: u16) -> Result<(), String> {
     match status {
         200 => Ok(()),

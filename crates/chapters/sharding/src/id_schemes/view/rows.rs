@@ -10,7 +10,7 @@ use widgets::tag::Tag;
 use crate::id_schemes::IdSchemes;
 use crate::id_schemes::model::{Fact, Given};
 use crate::id_schemes::scheme::{SCHEMES, Scheme};
-use crate::id_schemes::telling;
+use crate::id_schemes::words;
 
 /// For so long a request that failed, or got a duplicate, stays in sight.
 const KEPT: Span = Span::secs(2);
@@ -61,7 +61,7 @@ impl Row {
             false => (self.request % 1_000).to_string(),
         };
         let writer = if rect.width >= 70.0 {
-            telling::writer(self.writer)
+            words::writer(self.writer)
         } else {
             format!("w{}", self.writer + 1)
         };

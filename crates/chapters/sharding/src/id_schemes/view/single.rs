@@ -10,7 +10,7 @@ use widgets::tag::Tag;
 use super::rows::{self, End, Row};
 use super::{local, remote};
 use crate::id_schemes::scheme::{SCHEMES, Scheme};
-use crate::id_schemes::{IdSchemes, telling};
+use crate::id_schemes::{IdSchemes, words};
 
 /// So many numbers of earlier requests stand beside a new one.
 const EARLIER: usize = 4;
@@ -27,12 +27,10 @@ pub fn draw(frame: &Frame<'_, IdSchemes>, area: Rect, canvas: Canvas) -> Tag {
     let body = Rect { y: head.bottom(), height: area.height - head.height + 8.0, ..area };
     let size = canvas.pick(Size::Large, Size::Normal);
     let title = match rows.last() {
-        Some(row) => {
-            Tile::new(format!("Request {} at {}", row.request, telling::writer(row.writer)))
-                .size(size)
-                .fill(Fill::Wash)
-                .draw(Rect::around(head.centre(), canvas.pick(260.0, 200.0), head.height - 10.0))
-        }
+        Some(row) => Tile::new(format!("Request {} at {}", row.request, words::writer(row.writer)))
+            .size(size)
+            .fill(Fill::Wash)
+            .draw(Rect::around(head.centre(), canvas.pick(260.0, 200.0), head.height - 10.0)),
         None => label(head.centre(), "Six schemes wait for your request")
             .size(size)
             .colour(Colour::Soft)

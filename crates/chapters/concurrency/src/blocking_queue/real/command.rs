@@ -1,4 +1,4 @@
-//! What a worker is ordered to do, and what it answers.
+//! The command that the page sends to a worker, and the worker's replies.
 
 use js_sys::{Array, Int32Array, SharedArrayBuffer};
 use wasm_bindgen::{JsCast, JsValue};
@@ -18,49 +18,49 @@ pub enum Role {
 
 /// How a worker passes items.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Order {
+pub struct Command {
     /// What it does.
     pub role: Role,
     /// Its number; producers come first.
     pub thread: u32,
     /// Slots of the ring.
     pub capacity: u32,
-    /// Items that go together.
+    /// The number of items per batch.
     pub batch: u32,
-    /// Items that it makes, or that are posted to it; zero is no end.
+    /// Items that it makes, or that are posted to it. Zero means no limit.
     pub items: u32,
     /// Whether the user watches: then it pauses as the shared words say, and counts item by item.
     pub is_watched: bool,
 }
 
-/// The two messages of a worker: that it is there, and that it has done what was ordered.
+/// The two messages of a worker: it is ready to start, or it has finished.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reply {
-    /// It begins when the gate is opened.
-    AtGate,
-    /// Its tally stands in its line of the shared words.
+    /// It waits at the start barrier.
+    AtBarrier,
+    /// It has written its tally to shared memory.
     Done,
 }
 
-impl Order {
-    /// As a value that can be posted: the words, numbers, and the ends of channels, which go over.
+impl Command {
+    /// Encodes it for `postMessage`, with the shared buffer and the message ports to transfer.
     pub fn write(&self, buffer: &SharedArrayBuffer, ports: &Array) -> JsValue {
-        let Order { role, thread, capacity, batch, items, is_watched } = *self;
+        let Command { role, thread, capacity, batch, items, is_watched } = *self;
         let numbers = [role as u32, thread, capacity, batch, items, u32::from(is_watched)];
         let numbers = numbers.map(|number| number as i32);
         Array::of3(buffer, &Int32Array::from(&numbers[..]), ports).into()
     }
 
-    /// Reads it; `None` where it is none.
-    pub fn read(order: &JsValue) -> Option<(Order, SharedArrayBuffer, Array)> {
-        let parts: &Array = order.dyn_ref()?;
+    /// Decodes it. Returns `None` if the value is invalid.
+    pub fn read(command: &JsValue) -> Option<(Command, SharedArrayBuffer, Array)> {
+        let parts: &Array = command.dyn_ref()?;
         let buffer = parts.get(0).dyn_into().ok()?;
         let numbers = parts.get(1).dyn_into::<Int32Array>().ok()?.to_vec();
         let &[role, thread, capacity, batch, items, is_watched] = numbers.as_slice() else {
             return None;
         };
         let roles = [Role::Produces, Role::Consumes, Role::Posts, Role::Receives];
-        let order = Order {
+        let command = Command {
             role: *roles.get(usize::try_from(role).ok()?)?,
             thread: thread as u32,
             capacity: capacity as u32,
@@ -68,18 +68,18 @@ impl Order {
             items: items as u32,
             is_watched: is_watched != 0,
         };
-        Some((order, buffer, parts.get(2).dyn_into().ok()?))
+        Some((command, buffer, parts.get(2).dyn_into().ok()?))
     }
 }
 
 impl Reply {
-    /// As a value that can be posted.
+    /// Encodes it for `postMessage`.
     pub fn write(self) -> JsValue {
         JsValue::from(self == Reply::Done)
     }
 
-    /// Reads it; `None` where it is none.
-    pub fn read(word: &JsValue) -> Option<Reply> {
-        Some(if word.as_bool()? { Reply::Done } else { Reply::AtGate })
+    /// Decodes it. Returns `None` if the value is invalid.
+    pub fn read(value: &JsValue) -> Option<Reply> {
+        Some(if value.as_bool()? { Reply::Done } else { Reply::AtBarrier })
     }
 }

@@ -1,12 +1,11 @@
-//! Moving users from shard to shard while the blog goes on.
+//! Resharding: moving users between shards while the blog keeps serving.
 //!
-//! The right way, one user at a time: the application asks the old shard to hand the user over and
-//! holds back what they write. The old shard takes no writes for them any more, still answers who
-//! reads, and sends all that it has to the new one, with the last id as a floor. The new shard
-//! serves the user and says so; the application switches its directory, passes on what it held
-//! back, and lets the old shard forget. A shard that does not serve the user refuses requests, and
-//! the application asks again. Every move of a user has a number, so that a message of an earlier
-//! one does no harm.
+//! The correct protocol, for each user: the application asks the old shard for a handover, and holds back the user's
+//! writes. The old shard rejects writes for the user, still serves reads, and sends the user's data to the new shard,
+//! with the last id as a floor. The new shard serves the user and acknowledges the copy. The application switches its
+//! directory, forwards the held write, and lets the old shard delete its copy. A shard that does not serve the user
+//! rejects requests, and the application retries. Every move of a user has an epoch, so that a message of an earlier
+//! move does no harm.
 //!
 //! The mistake is to switch the directory first: until the copy has arrived, the new shard answers
 //! without any posts.
@@ -38,7 +37,7 @@ impl Blog {
         let (movers, users) = (self.movers(state, members), self.users);
         cx.tell(Fact::Leaves { shard, movers: movers.len() as u8, users });
         self.rebalance(state, members, movers, cx);
-        self.see_off(state, cx);
+        self.retire_drained_shards(state, cx);
     }
 
     /// The users who live elsewhere once these are the members.
@@ -62,7 +61,7 @@ impl Blog {
         for user in movers.iter() {
             let to = homes[usize::from(user)];
             let account = state.account_mut(user);
-            // There are fewer changes in a run than shards that may join it and leave it again.
+            // This cannot overflow: only a few shards can join in a run, and each leaves at most once.
             account.epoch += 1;
             let mut moving = Move { from: account.home, to, since: Aside(Time::ZERO) };
             cx.record(|now| moving.since.0 = now);
@@ -70,11 +69,11 @@ impl Blog {
             if self.moving == Moving::SwitchFirst {
                 account.home = to;
             }
-            self.ask_to_hand_over(state, user, cx);
+            self.request_handover(state, user, cx);
         }
     }
 
-    fn ask_to_hand_over(&self, state: &State, user: User, cx: &mut Cx<'_, Blog>) {
+    fn request_handover(&self, state: &State, user: User, cx: &mut Cx<'_, Blog>) {
         let account = state.account(user);
         let (Some(moving), epoch) = (&account.moving, account.epoch) else { return };
         let body = Body::Hand { user, epoch, to: moving.to };
@@ -85,12 +84,12 @@ impl Blog {
     }
 
     /// Whether the application holds back what a user writes.
-    pub(super) fn holds_back(&self, state: &State, user: User) -> bool {
+    pub(super) fn must_hold_write(&self, state: &State, user: User) -> bool {
         self.moving == Moving::CopyFirst && state.account(user).moving.is_some()
     }
 
-    /// A move has not come to its end: something was lost, or a shard is down.
-    pub(super) fn move_late(
+    /// A move has timed out, because a message was lost or slow, or a shard is down. The application retries.
+    pub(super) fn on_move_timeout(
         &self,
         state: &mut State,
         user: User,
@@ -99,12 +98,12 @@ impl Blog {
     ) {
         let account = state.account(user);
         if account.epoch == epoch && account.moving.is_some() {
-            self.ask_to_hand_over(state, user, cx);
+            self.request_handover(state, user, cx);
         }
     }
 
     /// A shard hands a user over.
-    pub(super) fn on_hand(
+    pub(super) fn on_handover(
         &self,
         state: &mut State,
         shard: ShardNo,
@@ -130,7 +129,7 @@ impl Blog {
         let waiting =
             state.shard_mut(shard).waiting.extract_if(.., |(waiting, ..)| *waiting == user);
         for (user, number, _) in waiting.collect::<Vec<_>>() {
-            self.send_elsewhere(shard, user, number, cx);
+            self.reject_wrong_shard(shard, user, number, cx);
         }
         let body = Body::Copy { user, epoch, posts, top, written };
         self.send_once(Message { from: shard, to, body }, cx);
@@ -159,7 +158,7 @@ impl Blog {
             }
             cx.tell(Fact::Copied { user, from, to, posts: posts.len() as u8 });
             for post in posts {
-                self.take_over(state, to, post, cx);
+                self.store_copy(state, to, post, cx);
             }
             if let Some(floor) = top.filter(|_| self.has_floor) {
                 self.scheme.raise(&mut state.shard_mut(to).worker, to, floor);
@@ -169,7 +168,7 @@ impl Blog {
     }
 
     /// Stores a copied post, unless another has its id: the id is the primary key.
-    fn take_over(&self, state: &mut State, shard: ShardNo, post: Post, cx: &mut Cx<'_, Blog>) {
+    fn store_copy(&self, state: &mut State, shard: ShardNo, post: Post, cx: &mut Cx<'_, Blog>) {
         let kept = state.shard(shard).posts().find(|other| other.id == post.id).copied();
         match kept {
             Some(kept) if kept.number != post.number => {
@@ -180,8 +179,14 @@ impl Blog {
         }
     }
 
-    /// A user is where they should be: the directory is switched.
-    pub(super) fn on_here(&self, state: &mut State, user: User, epoch: u8, cx: &mut Cx<'_, Blog>) {
+    /// The new shard has acknowledged the copy, so the application switches its directory.
+    pub(super) fn on_copy_ack(
+        &self,
+        state: &mut State,
+        user: User,
+        epoch: u8,
+        cx: &mut Cx<'_, Blog>,
+    ) {
         let account = state.account_mut(user);
         if account.epoch != epoch {
             return;
@@ -194,15 +199,15 @@ impl Blog {
         state.tally.0.moved += 1;
         cx.tell(Fact::Moved { user, from, to, took });
         if state.account(user).write.is_some_and(|write| write.is_held) {
-            self.pass_on(state, user, cx);
+            self.forward_write(state, user, cx);
         }
         if self.moving == Moving::CopyFirst {
             self.send(Message::to_shard(from, Body::Forget { user, epoch }), cx);
         }
-        self.see_off(state, cx);
+        self.retire_drained_shards(state, cx);
     }
 
-    /// A shard forgets a user whom it has handed over by this move or an earlier one.
+    /// A shard deletes its copy of a user whom it has handed over in this move or an earlier one.
     pub(super) fn on_forget(&self, state: &mut State, shard: ShardNo, user: User, epoch: u8) {
         let table = state.shard_mut(shard).table_mut(user);
         if table.epoch < epoch && table.duty == ShardRole::Reads {
@@ -212,7 +217,7 @@ impl Blog {
     }
 
     /// A shard that has left the ring and has no user left is drained.
-    fn see_off(&self, state: &mut State, cx: &mut Cx<'_, Blog>) {
+    fn retire_drained_shards(&self, state: &mut State, cx: &mut Cx<'_, Blog>) {
         for shard in state.shard_numbers() {
             let is_leaving =
                 !state.members.has(shard) && state.shard(shard).power != Power::Drained;

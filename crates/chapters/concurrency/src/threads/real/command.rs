@@ -1,4 +1,4 @@
-//! What the panel orders of a worker, and what the worker says, as values of JavaScript.
+//! The panel's commands to a worker, and the worker's replies, as JavaScript values.
 
 use js_sys::{Array, SharedArrayBuffer, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
@@ -7,17 +7,16 @@ use crate::threads::job::{Job, Kind, Part, Size};
 
 /// What a worker is to do.
 #[derive(Clone, Debug)]
-pub enum Order {
-    /// Take parts of the job from the shared memory until none is left, as the thread of this
-    /// number, and say so then.
+pub enum Command {
+    /// Take parts of the job from shared memory, as the thread of this number, and reply when none is left.
     Share(Job, u32, SharedArrayBuffer),
-    /// Do one part, and return a copy of what comes of it.
+    /// Do one part, and return a copy of its result.
     Do(Job, u32),
-    /// Wait as the part does that waits: for the companion, or by a timer.
+    /// Do one part of a job of waits: by a request to the companion server if the flag is set, or else by a timer.
     Wait(Job, u32, bool),
 }
 
-/// What a worker says.
+/// A worker's reply.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Reply {
     /// No part is left in the shared memory.
@@ -28,21 +27,21 @@ pub enum Reply {
     Failed(String),
 }
 
-impl Order {
-    /// As a value to be posted: what is to be done, the job, and what belongs to it.
+impl Command {
+    /// Encodes it for `postMessage`.
     pub fn write(&self) -> JsValue {
         let (op, job, number, last) = match self {
-            Order::Share(job, thread, memory) => (0_u8, job, *thread, memory.into()),
-            Order::Do(job, part) => (1, job, *part, JsValue::UNDEFINED),
-            Order::Wait(job, part, has_companion) => (2, job, *part, (*has_companion).into()),
+            Command::Share(job, thread, memory) => (0_u8, job, *thread, memory.into()),
+            Command::Do(job, part) => (1, job, *part, JsValue::UNDEFINED),
+            Command::Wait(job, part, has_companion) => (2, job, *part, (*has_companion).into()),
         };
         let kind = JsValue::from(job.kind as u8);
         let size = JsValue::from(job.size as u8);
         Array::of5(&op.into(), &kind, &size, &number.into(), &last).into()
     }
 
-    /// The order that a posted value is; `None` where it is none.
-    pub fn read(value: &JsValue) -> Option<Order> {
+    /// Decodes a command. Returns `None` if the value is invalid.
+    pub fn read(value: &JsValue) -> Option<Command> {
         let parts: &Array = value.dyn_ref()?;
         let number = |at: u32| parts.get(at).as_f64().map(|number| number as u32);
         let kind = Kind::ALL.get(number(1)? as usize)?;
@@ -50,16 +49,16 @@ impl Order {
         let job = Job { kind: *kind, size: *size };
         let last = parts.get(4);
         match number(0)? {
-            0 => Some(Order::Share(job, number(3)?, last.dyn_into().ok()?)),
-            1 => Some(Order::Do(job, number(3)?)),
-            2 => Some(Order::Wait(job, number(3)?, last.is_truthy())),
+            0 => Some(Command::Share(job, number(3)?, last.dyn_into().ok()?)),
+            1 => Some(Command::Do(job, number(3)?)),
+            2 => Some(Command::Wait(job, number(3)?, last.is_truthy())),
             _ => None,
         }
     }
 }
 
 impl Reply {
-    /// As a value to be posted.
+    /// Encodes it for `postMessage`.
     pub fn write(&self) -> JsValue {
         match self {
             Reply::Shared => JsValue::NULL,
@@ -70,7 +69,7 @@ impl Reply {
         }
     }
 
-    /// The reply that a posted value is; `None` where it is none.
+    /// Decodes a reply. Returns `None` if the value is invalid.
     pub fn read(value: &JsValue) -> Option<Reply> {
         if value.is_null() {
             return Some(Reply::Shared);

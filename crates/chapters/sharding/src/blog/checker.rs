@@ -1,16 +1,16 @@
-//! Judges a page by the truth, which no part of the blog has: does a post lack that belongs on it, does it
-//! repeat rows of an earlier page, and have the pages skipped a post?
+//! Checks a page against the ground truth, which no part of the blog knows: is a post missing, is a row of an earlier
+//! page repeated, and has paging skipped a post?
 
 use super::fact::Page;
 use super::model::Blog;
 use super::state::{PageRequest, Post, Reading, State};
 use super::timeline::Start;
 
-/// Judges a page, and writes it into what its reader has read.
-pub(super) fn judge(blog: &Blog, state: &mut State, ask: &PageRequest, page: &mut Page) {
+/// Checks a page, and appends it to its reader's history.
+pub(super) fn check_page(blog: &Blog, state: &mut State, ask: &PageRequest, page: &mut Page) {
     let is_last = page.rows.len() < usize::from(blog.rows);
     let oldest = page.rows.last().map(|post| post.id);
-    // What has a smaller id than the last row belongs on a later page.
+    // A post with a smaller id than the last row belongs on a later page.
     let reaches = |post: &Post| is_last || oldest.is_some_and(|oldest| post.id >= oldest);
     let account = state.account_mut(page.reader);
     let mut reading = account.reading.take().filter(|_| page.nth > 0).unwrap_or_else(|| Reading {
@@ -27,10 +27,10 @@ pub(super) fn judge(blog: &Blog, state: &mut State, ask: &PageRequest, page: &mu
     });
     reading.silent = reading.silent.or(page.silent);
     let has = |posts: &[Post], number: u32| posts.iter().any(|post| post.number == number);
-    for (place, row) in (reading.rows.len()..).zip(&page.rows) {
+    for (index, row) in (reading.rows.len()..).zip(&page.rows) {
         if has(&reading.rows, row.number) {
             page.repeated.push(*row);
-            reading.repeated.push(place as u8);
+            reading.repeated.push(index as u8);
         }
     }
     let is_complete = page.silent.is_empty();
@@ -38,13 +38,13 @@ pub(super) fn judge(blog: &Blog, state: &mut State, ask: &PageRequest, page: &mu
         Start::Cursor(before) => before.is_none_or(|before| post.id < before),
         Start::Offset(skipped) => skipped == 0,
     };
-    let stand = |numbers: &[u32]| -> Vec<Post> {
+    let still_live = |numbers: &[u32]| -> Vec<Post> {
         numbers.iter().filter_map(|number| state.post(*number).copied()).collect()
     };
     if is_complete {
         let is_missing =
             |post: &Post| reaches(post) && belongs(post) && !has(&page.rows, post.number);
-        page.missing = stand(&ask.stood).into_iter().filter(is_missing).collect();
+        page.missing = still_live(&ask.stood).into_iter().filter(is_missing).collect();
     }
     let is_known =
         |number: u32| reading.missing.contains(&number) || reading.skipped.contains(&number);
@@ -53,7 +53,7 @@ pub(super) fn judge(blog: &Blog, state: &mut State, ask: &PageRequest, page: &mu
             let is_seen = has(&reading.rows, post.number) || has(&page.rows, post.number);
             reaches(post) && !is_seen && !is_known(post.number)
         };
-        page.skipped = stand(&reading.stood).into_iter().filter(is_skipped).collect();
+        page.skipped = still_live(&reading.stood).into_iter().filter(is_skipped).collect();
     }
     reading.missing.extend(page.missing.iter().map(|post| post.number));
     reading.skipped.extend(page.skipped.iter().map(|post| post.number));

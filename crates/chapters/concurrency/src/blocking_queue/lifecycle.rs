@@ -8,44 +8,44 @@ use super::ring::Item;
 use super::state::{Activity, State, Task};
 
 impl BlockingQueue {
-    /// A thread has come out of the queue.
-    pub(super) fn go_its_way(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
+    /// Starts a thread's next activity after it has left the critical section.
+    pub(super) fn after_unlock(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
         let worker = state.thread_mut(thread);
         worker.has_slept = false;
         worker.gave_up = false;
         match (self.role(thread), worker.task) {
             (Role::Consumer(_), Task::Get) if worker.hands.0.is_some() && !worker.is_leaving => {
-                self.work(state, thread, cx);
+                self.consume(state, thread, cx);
             }
-            _ if self.is_told(thread) => {
+            _ if self.is_user_driven(thread) => {
                 worker.doing = Activity::Gone;
                 worker.is_leaving = false;
                 worker.hands.0 = None;
             }
-            _ if worker.is_leaving => self.leave(state, thread, cx),
-            (_, Task::Close | Task::Pill) => self.go_home(state, thread, cx),
-            (Role::Producer | Role::Hand, _) => self.make(state, thread, cx),
+            _ if worker.is_leaving => self.shut_down(state, thread, cx),
+            (_, Task::Close | Task::Pill) => self.exit(state, thread, cx),
+            (Role::Producer | Role::Hand, _) => self.produce(state, thread, cx),
             (Role::Consumer(stage), _) => {
                 worker.task = Task::Get;
                 worker.at = stage;
-                self.want_lock(state, thread, cx);
+                self.request_lock(state, thread, cx);
             }
         }
     }
 
     /// A producer makes its next item, if it has one to make.
-    fn make(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
+    fn produce(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
         let worker = state.thread(thread);
         if self.items > 0 && worker.left == 0 {
-            return self.leave(state, thread, cx);
+            return self.shut_down(state, thread, cx);
         }
         let number = worker.made.0;
         let in_burst = matches!(self.arrivals, Pace::Bursts(_))
             && !cx.chance(draw_of(BURST_OVER, thread, 0, number), 1, BURST);
         match self.arrivals.delay(u64::from(self.producers)) {
-            Some(law) if !in_burst => {
+            Some(delay) if !in_burst => {
                 state.thread_mut(thread).doing = Activity::Away;
-                let wait = cx.delay(draw_of(ARRIVAL, thread, 0, number), law);
+                let wait = cx.delay(draw_of(ARRIVAL, thread, 0, number), delay);
                 cx.after(wait, Event::Ready(thread));
             }
             _ => self.offer(state, thread, cx),
@@ -53,15 +53,15 @@ impl BlockingQueue {
     }
 
     /// A consumer works on the item that it took.
-    fn work(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
+    fn consume(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
         let worker = state.thread_mut(thread);
         let (stage, item) = (worker.at, worker.hands.0);
         let share = if stage == self.last_stage() { u64::from(self.slowness) } else { 1 };
         match (self.service.delay(share), item) {
-            (Some(law), Some(item)) => {
+            (Some(delay), Some(item)) => {
                 worker.doing = Activity::Away;
                 let draw = draw_of(SERVICE, item.maker, stage, item.number);
-                let wait = cx.delay(draw, law);
+                let wait = cx.delay(draw, delay);
                 cx.after(wait, Event::Ready(thread));
                 self.tell(state, What::Begun(thread, item), cx);
             }
@@ -78,7 +78,7 @@ impl BlockingQueue {
         }
     }
 
-    /// A thread comes to the queue with an item of its own making.
+    /// A thread creates an item and begins to put it.
     pub(super) fn offer(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
         let worker = state.thread_mut(thread);
         worker.made.0 += 1;
@@ -86,7 +86,7 @@ impl BlockingQueue {
         let item = Item::new(thread, worker.made.0);
         worker.hands.0 = Some(item);
         self.tell(state, What::Offered(thread, item), cx);
-        self.want_lock(state, thread, cx);
+        self.request_lock(state, thread, cx);
     }
 
     /// A consumer is done with an item: it goes on to the next stage, or is finished.
@@ -99,18 +99,18 @@ impl BlockingQueue {
             worker.doing = Activity::Enter;
             self.tell(state, What::Finished(thread, item, Span::ZERO), cx);
         }
-        match self.is_told(thread) {
+        match self.is_user_driven(thread) {
             true => state.thread_mut(thread).doing = Activity::Gone,
-            false => self.want_lock(state, thread, cx),
+            false => self.request_lock(state, thread, cx),
         }
     }
 
-    /// A thread has nothing more to do. The last of its kind tells the next stage, by closing or by
-    /// a pill, as it was told itself.
-    fn leave(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
+    /// A thread has no more work. The last producer ends the queue as the parameter `ending` says. The last consumer of
+    /// a stage passes the close or the poison pill on to the next stage.
+    fn shut_down(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
         let worker = state.thread(thread);
         let by_pill = state.buffer_of(thread).ring.pill.is_some();
-        let (behind, task) = match self.role(thread) {
+        let (next_stage, task) = match self.role(thread) {
             Role::Producer if worker.is_leaving => (None, Task::Close),
             Role::Producer => match self.ending {
                 Ending::None => (None, Task::Close),
@@ -123,22 +123,22 @@ impl BlockingQueue {
             Role::Consumer(_) | Role::Hand => (None, Task::Close),
         };
         let is_last = !(0..self.hand()).any(|other| {
-            let is_there = !matches!(state.thread(other).doing, Activity::Gone | Activity::Killed);
-            other != thread && self.role(other) == self.role(thread) && is_there
+            let is_alive = !matches!(state.thread(other).doing, Activity::Gone | Activity::Killed);
+            other != thread && self.role(other) == self.role(thread) && is_alive
         });
         let worker = state.thread_mut(thread);
         worker.is_leaving = false;
-        match behind.filter(|_| is_last) {
+        match next_stage.filter(|_| is_last) {
             Some(at) => {
                 worker.task = task;
                 worker.at = at;
-                self.want_lock(state, thread, cx);
+                self.request_lock(state, thread, cx);
             }
-            None => self.go_home(state, thread, cx),
+            None => self.exit(state, thread, cx),
         }
     }
 
-    fn go_home(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
+    fn exit(&self, state: &mut State, thread: Thread, cx: &mut Cx<'_, Self>) {
         state.thread_mut(thread).doing = Activity::Gone;
         self.tell(state, What::Left(thread), cx);
     }
