@@ -1,4 +1,4 @@
-//! Connections: taken one by one, bounded in number, time and size, drained at the end.
+//! Accepts connections, limits their number, time and size, and drains them at shutdown.
 
 use std::convert::Infallible;
 use std::io;
@@ -25,24 +25,22 @@ use crate::limits::Limits;
 use crate::open::Open;
 use crate::socket::Peer;
 
-/// What a connection is read from and written to.
+/// A client's TCP stream, with a write timeout.
 pub type Wire = Pin<Box<TimeoutStream<TcpStream>>>;
 
-/// How long to wait when the system cannot hand out a connection, for want of descriptors or
-/// memory: connections that end meanwhile give some back.
+/// The pause after `accept` fails for lack of descriptors or memory. Connections that end meanwhile free some.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(500);
 
 /// Opens a listening socket.
 ///
 /// # Errors
 ///
-/// When the address is taken, or is none of this machine's.
+/// If the address is in use, or does not belong to this machine.
 pub async fn bind(address: SocketAddr) -> Result<TcpListener, ServeError> {
     TcpListener::bind(address).await.map_err(|source| ServeError::Bind { address, source })
 }
 
-/// What answers the requests of one client: the same routes for all, and beside each request the
-/// client's address.
+/// The service of one connection: the shared routes, with the client's address added to each request.
 #[derive(Debug, Clone)]
 struct Routes {
     app: Router,
@@ -72,13 +70,18 @@ pub async fn serve(
 ) {
     let stop = open.stop.clone();
     let serve_one = |peer, wire| {
-        converse(wire, Routes { app: app.clone(), peer: Peer(peer) }, limits.clone(), stop.clone())
+        handle_connection(
+            wire,
+            Routes { app: app.clone(), peer: Peer(peer) },
+            limits.clone(),
+            stop.clone(),
+        )
     };
-    each(listener, serve_one, &limits, open, shutdown).await;
+    accept_loop(listener, serve_one, &limits, open, shutdown).await;
 }
 
 /// Runs `serve_one` for each connection until `shutdown` completes, then waits for all to end.
-pub async fn each<Serving: Future<Output = io::Result<()>> + Send + 'static>(
+pub async fn accept_loop<Serving: Future<Output = io::Result<()>> + Send + 'static>(
     listener: TcpListener,
     serve_one: impl Fn(SocketAddr, Wire) -> Serving,
     limits: &Limits,
@@ -97,7 +100,7 @@ pub async fn each<Serving: Future<Output = io::Result<()>> + Send + 'static>(
             () = &mut shutdown => break,
             next = next => next,
         };
-        let serving = serve_one(peer, wire(stream, limits));
+        let serving = serve_one(peer, with_write_timeout(stream, limits));
         open.tasks.spawn(async move {
             if let Err(error) = serving.await {
                 tracing::debug!(%error, "a connection failed");
@@ -109,13 +112,13 @@ pub async fn each<Serving: Future<Output = io::Result<()>> + Send + 'static>(
     open.close().await;
 }
 
-/// The next connection, however often the system fails to hand one out.
+/// Accepts the next connection, and retries after errors.
 async fn accept(listener: &TcpListener) -> (TcpStream, SocketAddr) {
     loop {
         match listener.accept().await {
             Ok(accepted) => return accepted,
             // The client was gone before it was served.
-            Err(error) if is_of_the_client(&error) => {}
+            Err(error) if is_client_error(&error) => {}
             Err(error) => {
                 tracing::warn!(%error, "could not accept a connection");
                 sleep(ACCEPT_PAUSE).await;
@@ -124,7 +127,7 @@ async fn accept(listener: &TcpListener) -> (TcpStream, SocketAddr) {
     }
 }
 
-fn is_of_the_client(error: &io::Error) -> bool {
+fn is_client_error(error: &io::Error) -> bool {
     use io::ErrorKind;
     matches!(
         error.kind(),
@@ -132,8 +135,8 @@ fn is_of_the_client(error: &io::Error) -> bool {
     )
 }
 
-/// The connection, on which no client can hold up an answer for ever.
-fn wire(stream: TcpStream, limits: &Limits) -> Wire {
+/// Sets up a stream with a write timeout, so that a client that does not read cannot block a response for ever.
+fn with_write_timeout(stream: TcpStream, limits: &Limits) -> Wire {
     if let Err(error) = stream.set_nodelay(true) {
         tracing::debug!(%error, "could not switch off Nagle's algorithm for a connection");
     }
@@ -142,7 +145,7 @@ fn wire(stream: TcpStream, limits: &Limits) -> Wire {
     Box::pin(stream)
 }
 
-/// HTTP/1.1 with bounds on the head of a request.
+/// An HTTP/1.1 server with a timeout and a size limit for the head of a request.
 pub fn http(limits: &Limits) -> http1::Builder {
     let mut http = http1::Builder::new();
     http.timer(TokioTimer::new())
@@ -151,9 +154,9 @@ pub fn http(limits: &Limits) -> http1::Builder {
     http
 }
 
-/// Serves one connection until its client leaves, a bound is met, or `stop` is called; in the
-/// last two cases the answer under way gets the drain time-out to finish.
-async fn converse(
+/// Serves one connection until its client leaves, its lifetime ends, or `stop` is cancelled. In the last two cases, a
+/// running response gets the drain timeout to finish.
+async fn handle_connection(
     wire: Wire,
     routes: Routes,
     limits: Limits,

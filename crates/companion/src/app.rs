@@ -1,4 +1,4 @@
-//! What the companion answers: its routes, and what holds for every one of them.
+//! The companion's routes, and the middleware that applies to all of them.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -22,11 +22,11 @@ use crate::edge_admin::{self, Admin};
 use crate::limits::Limits;
 use crate::metrics::Metrics;
 use crate::site::Site;
-use crate::slow::{Room, slow};
+use crate::slow::{Waiters, slow};
 use crate::socket::{Sockets, clock, echo};
 
-/// What every answer carries unless it says otherwise itself. The first three isolate the page from other origins, without which
-/// a browser gives it no shared memory; the page asks for none of the powers that are denied.
+/// The default headers of every response. The first three isolate the page from other origins, which a browser requires
+/// for shared memory. The page uses none of the denied permissions.
 const HEADERS: [(HeaderName, &str); 6] = [
     (HeaderName::from_static("cross-origin-opener-policy"), "same-origin"),
     (HeaderName::from_static("cross-origin-embedder-policy"), "require-corp"),
@@ -39,19 +39,18 @@ const HEADERS: [(HeaderName, &str); 6] = [
     ),
 ];
 
-/// What talks over WebSockets, and what is counted.
+/// The state of the WebSocket and metrics endpoints.
 #[derive(Clone)]
 pub struct Endpoints {
     /// What all WebSockets have in common.
     pub sockets: Sockets,
     /// The chat.
     pub chat: Arc<Hub>,
-    /// What is counted.
+    /// The metrics.
     pub metrics: Metrics,
 }
 
-/// The site, the conversations, what there is to see and do of the edge, and what tells how the server
-/// is, within the limits.
+/// All routes, within the limits: the site, the WebSockets, the edge's admin API, health checks and metrics.
 pub fn app(site: Site, endpoints: Endpoints, edge: Option<Admin>, limits: &Limits) -> Router {
     let site = Arc::new(site);
     let metrics = endpoints.metrics.clone();
@@ -59,34 +58,35 @@ pub fn app(site: Site, endpoints: Endpoints, edge: Option<Admin>, limits: &Limit
         sockets.upgrade(request, clock)
     });
     let chat = any(async |State(Endpoints { sockets, chat, .. }): State<Endpoints>, request| {
-        sockets.upgrade(request, move |socket, caller| chat.converse(socket, caller))
+        sockets.upgrade(request, move |socket, caller| chat.handle_connection(socket, caller))
     });
     let mut routes = Router::new();
     // Browsers follow no redirect to a WebSocket, so both spellings answer.
-    for (path, answer) in [("/ws/echo", any(answer_echo)), ("/ws/clock", clock), ("/ws/chat", chat)]
+    for (path, handler) in
+        [("/ws/echo", any(echo_handler)), ("/ws/clock", clock), ("/ws/chat", chat)]
     {
-        routes = routes.route(path, answer.clone()).route(&format!("{path}/"), answer);
+        routes = routes.route(path, handler.clone()).route(&format!("{path}/"), handler);
     }
     let routes = routes
         .route("/healthz", get(healthz))
         .route("/readyz", get(readyz))
         .route("/metrics", get(async |State(endpoints): State<Endpoints>| endpoints.metrics.text()))
-        .route("/slow", get(slow).with_state(Room::new(limits.slow_waits_max)))
+        .route("/slow", get(slow).with_state(Waiters::new(limits.slow_waits_max)))
         .fallback(async move |endpoints: State<Endpoints>, request: Request| {
             // The bare address reaches the echo, for clients that are given no path.
             if request.uri().path() == "/" && request.headers().contains_key(header::UPGRADE) {
-                return answer_echo(endpoints, request).await;
+                return echo_handler(endpoints, request).await;
             }
             site.answer(request).await
         })
         .with_state(endpoints)
         .merge(edge_admin::routes(edge.clone()));
     let waiting = edge.map(edge_admin::waiting_route).unwrap_or_default();
-    within(routes, waiting, metrics, limits)
+    with_middleware(routes, waiting, metrics, limits)
 }
 
 /// The echo takes the first subprotocol that is offered: a browser gives up where none is chosen.
-async fn answer_echo(State(endpoints): State<Endpoints>, request: Request) -> Response<Body> {
+async fn echo_handler(State(endpoints): State<Endpoints>, request: Request) -> Response<Body> {
     let offered = Map(request.headers());
     let first = offered.members("sec-websocket-protocol").next().map(HeaderValue::from_bytes);
     let mut response = endpoints.sockets.upgrade(request, echo);
@@ -96,8 +96,7 @@ async fn answer_echo(State(endpoints): State<Endpoints>, request: Request) -> Re
     response
 }
 
-/// Says whether the companion can do all that it is there for: a load balancer sends people to those
-/// that can.
+/// The readiness check: whether the chat can store messages. A load balancer sends clients only to ready servers.
 async fn readyz(State(endpoints): State<Endpoints>) -> impl IntoResponse {
     let (status, text) = if endpoints.chat.is_ready().await {
         (StatusCode::OK, "ready\n")
@@ -107,14 +106,14 @@ async fn readyz(State(endpoints): State<Endpoints>) -> impl IntoResponse {
     (status, [(header::CACHE_CONTROL, "no-store")], text)
 }
 
-/// Says that the companion runs and answers; a load balancer asks for this.
+/// The liveness check: the companion runs and responds.
 async fn healthz() -> ([(HeaderName, &'static str); 1], &'static str) {
     ([(header::CACHE_CONTROL, "no-store")], "ok\n")
 }
 
-/// Puts routes within the limits on a request, and gives each answer its headers and log line. The `waiting` routes have
-/// time limits of their own.
-fn within(routes: Router, waiting: Router, metrics: Metrics, limits: &Limits) -> Router {
+/// Applies the request limits, the default headers and the access log to routes. The `waiting` routes have timeouts of
+/// their own.
+fn with_middleware(routes: Router, waiting: Router, metrics: Metrics, limits: &Limits) -> Router {
     // The last layer is the outermost: refusals of the limits get headers and a log line as well.
     routes
         .layer(TimeoutLayer::with_status_code(
@@ -139,7 +138,7 @@ async fn with_headers<B>(mut response: Response<B>) -> Response<B> {
     response
 }
 
-/// The path without the query: what a person puts behind the question mark is theirs.
+/// Logs the path without the query, because a query may hold private data.
 fn span<B>(request: &axum::http::Request<B>) -> Span {
     tracing::info_span!("request", method = %request.method(), path = request.uri().path())
 }
@@ -172,7 +171,7 @@ mod tests {
     async fn an_answer_that_does_not_begin_in_time_is_given_up() {
         let limits = Flags::parse_from(["test", "--request-timeout", "50ms"]).limits;
         let routes = Router::new().route("/", get(async || future::pending::<()>().await));
-        let response = within(routes, Router::new(), Metrics::default(), &limits)
+        let response = with_middleware(routes, Router::new(), Metrics::default(), &limits)
             .oneshot(Request::new(Body::empty()))
             .await
             .unwrap();

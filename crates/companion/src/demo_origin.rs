@@ -1,5 +1,4 @@
-//! The origin that stands behind the edge where no other one is named: [`http_cache::demo_origin`] over
-//! HTTP, on a port of this machine alone.
+//! The edge's default origin: [`http_cache::demo_origin`] over HTTP, on a loopback port.
 
 use std::io;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -18,9 +17,9 @@ use crate::accept;
 use crate::limits::Limits;
 use crate::open::Open;
 
-/// What is made of an answer's contents at a time.
+/// The size of the chunks in which a body is generated.
 const PART_BYTES: usize = 64 * 1024;
-/// Its pages repeat what a request said, and run no scripts.
+/// Its pages echo parts of the request, so they may run no scripts.
 const POLICY: &str =
     "default-src 'none'; img-src 'self'; style-src 'unsafe-inline'; frame-ancestors 'none'";
 
@@ -32,29 +31,29 @@ pub async fn serve(listener: TcpListener, limits: Limits, shutdown: impl Future<
 fn app() -> Router {
     let origin = Arc::new(Mutex::new(DemoOrigin::new(now_s())));
     Router::new().fallback(async move |request: Request| {
-        // An answer is whole or not there, so a panic elsewhere has left nothing half done.
-        let answer = judge(&mut origin.lock().unwrap_or_else(PoisonError::into_inner), &request);
+        // Ignores poisoning, because no panic can leave the origin inconsistent.
+        let answer = handle(&mut origin.lock().unwrap_or_else(PoisonError::into_inner), &request);
         sleep(Duration::from_millis(answer.delay_ms)).await;
-        sent(answer)
+        into_response(answer)
     })
 }
 
-fn judge(origin: &mut DemoOrigin, request: &Request) -> Answer {
+fn handle(origin: &mut DemoOrigin, request: &Request) -> Answer {
     let header = |name: &str| request.headers().get(name)?.to_str().ok();
-    let asked = demo_origin::Request {
+    let demo_request = demo_origin::Request {
         method: request.method().as_str(),
         path: request.uri().path(),
         query: request.uri().query().unwrap_or_default(),
         header: &header,
     };
-    origin.answer(&asked, now_s())
+    origin.answer(&demo_request, now_s())
 }
 
 fn now_s() -> u64 {
     SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs()
 }
 
-fn sent(answer: Answer) -> Response<Body> {
+fn into_response(answer: Answer) -> Response<Body> {
     let Answer { status, headers, body, is_cut, .. } = answer;
     let length = body.len();
     let end = if is_cut { length / 2 } else { length };

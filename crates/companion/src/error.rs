@@ -8,15 +8,15 @@ use thiserror::Error;
 
 use crate::chat::StoreError;
 
-/// Why the companion cannot start, and what would be right; what the system said is the source.
+/// Why the companion cannot start, and what would be right. The system's error is the source.
 #[derive(Debug, Error)]
 pub enum ServeError {
-    /// Another program listens there, or the address is none of this machine's.
+    /// Another program listens there, or the address does not belong to this machine.
     #[error("cannot listen on {address} (choose another with --listen, or --edge for the edge)")]
     Bind {
         /// The address that was asked for.
         address: SocketAddr,
-        /// What the system said.
+        /// The system's error.
         source: io::Error,
     },
     /// There is no built site to serve.
@@ -28,13 +28,13 @@ pub enum ServeError {
     NoSite {
         /// The folder that was asked for.
         folder: PathBuf,
-        /// What the system said.
+        /// The system's error.
         source: io::Error,
     },
     /// The chat has nowhere to store messages.
     #[error(transparent)]
     History(#[from] StoreError),
-    /// There is nothing to make a token of.
+    /// The system has no random bytes for a token.
     #[error("cannot make a token for changes at the edge (choose one with --edge-token)")]
     Token(#[from] getrandom::Error),
 }

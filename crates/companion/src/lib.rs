@@ -1,5 +1,5 @@
-//! The companion as a library: the built site over HTTP/1.1, and a chat and other conversations over
-//! WebSockets, with the limits and time-outs that a server on an open network needs.
+//! The companion as a library: the built site over HTTP/1.1, and a chat and other WebSocket endpoints, with the limits
+//! and timeouts that a server on an open network needs.
 //!
 //! [`bind`] takes an address, [`run`] serves on it until shutdown. It knows no lab.
 
@@ -70,9 +70,8 @@ pub struct Config {
 ///
 /// # Errors
 ///
-/// When the folder of the site is missing or holds no `index.html`, the chat's history cannot be
-/// opened, or the edge's address is taken. What goes wrong later, with one connection or one file, is logged and answered, and ends
-/// nothing else.
+/// If the folder of the site is missing or holds no `index.html`, the chat's history cannot be opened, or the edge's
+/// address is in use. A later error of one connection or one file is logged and answered, and affects nothing else.
 pub async fn run(
     listener: TcpListener,
     config: Config,

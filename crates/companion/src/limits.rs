@@ -106,7 +106,7 @@ pub struct Limits {
     pub slow_waits_max: usize,
 }
 
-/// The longest time that a flag takes: a timer beyond it would never ring in practice.
+/// The longest time that a flag takes. A longer timer would never fire in practice.
 const TIME_MAX: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// Reads a time with its unit, such as `10s`, `500ms` or `2m`.

@@ -14,10 +14,10 @@ use prometheus_client::registry::{Registry, Unit};
 
 use crate::edge::Outcome;
 
-/// How the text is called that [`Metrics::text`] writes.
+/// The media type of [`Metrics::text`].
 const TEXT: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
-/// All that is counted.
+/// All metrics.
 #[derive(Debug, Clone)]
 pub struct Metrics(Arc<Counts>);
 
@@ -35,7 +35,7 @@ struct Status {
     status: u16,
 }
 
-/// What is counted of the chat.
+/// The chat's metrics.
 #[derive(Debug, Clone)]
 pub struct ChatMetrics {
     /// Rooms that are open.
@@ -58,7 +58,7 @@ pub struct ChatMetrics {
     pub waiting: Gauge,
 }
 
-/// What is counted of the edge.
+/// The edge's metrics.
 #[derive(Debug, Clone)]
 pub struct EdgeMetrics {
     /// One counter for each outcome, so that counting one looks nothing up.
@@ -169,17 +169,17 @@ impl Metrics {
         self.0.answers.get_or_create(&Status { status }).inc();
     }
 
-    /// Counts a WebSocket until the value ends.
+    /// Counts a WebSocket until the returned guard is dropped.
     pub fn socket(&self) -> impl Drop + use<> {
-        Counted::one(self.0.sockets.clone())
+        GaugeGuard::one(self.0.sockets.clone())
     }
 
-    /// What is counted of the chat.
+    /// The chat's metrics.
     pub fn chat(&self) -> &ChatMetrics {
         &self.0.chat
     }
 
-    /// What is counted of the edge.
+    /// The edge's metrics.
     pub fn edge(&self) -> &EdgeMetrics {
         &self.0.edge
     }
@@ -193,11 +193,11 @@ impl Metrics {
     }
 }
 
-/// One that a gauge counts, until the value ends.
+/// A guard that adds one to a gauge until it is dropped.
 #[derive(Debug)]
-pub struct Counted(Gauge);
+pub struct GaugeGuard(Gauge);
 
-impl Counted {
+impl GaugeGuard {
     /// Counts one more.
     pub fn one(gauge: Gauge) -> Self {
         gauge.inc();
@@ -205,7 +205,7 @@ impl Counted {
     }
 }
 
-impl Drop for Counted {
+impl Drop for GaugeGuard {
     fn drop(&mut self) {
         self.0.dec();
     }

@@ -1,20 +1,19 @@
-//! What is open and has to be brought to an end: connections, and the conversations that grew out of
-//! them.
+//! Graceful shutdown of connections, and of the WebSockets that they were upgraded to.
 
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-/// Everything that the server is in the middle of.
+/// The server's running tasks, and the signal that stops them.
 #[derive(Debug, Clone, Default)]
 pub struct Open {
-    /// Says that the server stops: every task then ends what it is doing.
+    /// Cancelled when the server stops. Every task then finishes its work.
     pub stop: CancellationToken,
     /// The tasks that are waited for.
     pub tasks: TaskTracker,
 }
 
 impl Open {
-    /// Asks all to end, and waits until they have.
+    /// Signals all tasks to stop, and waits until they have.
     pub async fn close(self) {
         self.stop.cancel();
         self.tasks.close();

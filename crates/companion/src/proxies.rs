@@ -1,4 +1,4 @@
-//! Proxies in front of the companion: which are trusted, and what they say of a client.
+//! Proxies in front of the companion: which are trusted, and what they report about a client.
 
 use std::net::{IpAddr, SocketAddr};
 use std::str::{FromStr, from_utf8};
@@ -52,12 +52,12 @@ impl Proxies {
         })
     }
 
-    /// The addresses that a request has passed, from the client to `peer`. Each proxy appends the one
-    /// before it, so what stands before the last untrusted address may be invented, and is left out.
+    /// The addresses that a request has passed, from the client to `peer`. Each proxy appends the address before it. So
+    /// entries before the last untrusted address may be forged, and are left out.
     pub fn route(&self, peer: IpAddr, request: &impl Fields) -> Vec<IpAddr> {
         let mut route = vec![peer.to_canonical()];
         if self.trusts(peer) {
-            let entries: Vec<_> = said(request, "x-forwarded-for", "for").collect();
+            let entries: Vec<_> = forwarded_entries(request, "x-forwarded-for", "for").collect();
             for hop in entries.into_iter().rev().map_while(address) {
                 route.push(hop);
                 if !self.names(hop) {
@@ -72,7 +72,7 @@ impl Proxies {
 
 /// The entries of a field such as `X-Forwarded-For`, or without it those of its parameter in `Forwarded`
 /// (RFC 7239).
-pub fn said<'a>(
+pub fn forwarded_entries<'a>(
     request: &'a impl Fields,
     field: &'a str,
     parameter: &'a str,

@@ -1,5 +1,5 @@
-//! A slow answer, for those who want to see what waiting costs: `GET /slow?ms=250` is answered
-//! after that long. The wait is a timer: no thread waits, and only so many requests at once.
+//! A slow endpoint that shows the cost of waiting: `GET /slow?ms=250` responds after that time. The wait is a timer, so
+//! it blocks no thread. The number of waiting requests is limited.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,23 +12,23 @@ use tokio::time::sleep;
 
 /// The longest wait that can be asked for, in milliseconds.
 const WAIT_MS_MAX: u64 = 5_000;
-/// An answer that a cache kept would not be waited for.
+/// A cached response would come without the delay.
 const NO_STORE: (HeaderName, &str) = (header::CACHE_CONTROL, "no-store");
 
-/// Places for those who wait.
+/// The permits of waiting requests.
 #[derive(Clone, Debug)]
-pub struct Room(Arc<Semaphore>);
+pub struct Waiters(Arc<Semaphore>);
 
-impl Room {
-    /// Room for so many at once.
+impl Waiters {
+    /// Allows this many waiting requests at once.
     pub fn new(waits_max: usize) -> Self {
         Self(Arc::new(Semaphore::new(waits_max)))
     }
 }
 
-/// Waits as long as `ms` says, then answers. 400 when it says no whole number of milliseconds up
-/// to five seconds, 503 when too many wait already.
-pub async fn slow(State(Room(places)): State<Room>, uri: Uri) -> Response {
+/// Waits for `ms` milliseconds, then responds. The status is 400 unless `ms` is a whole number up to five seconds, and
+/// 503 if too many requests wait already.
+pub async fn slow(State(Waiters(permits)): State<Waiters>, uri: Uri) -> Response {
     let Some(ms) = wait_ms(uri.query().unwrap_or_default()) else {
         let what = format!(
             "say how long to wait, as in /slow?ms=250: a whole number of milliseconds from 0 to \
@@ -36,7 +36,7 @@ pub async fn slow(State(Room(places)): State<Room>, uri: Uri) -> Response {
         );
         return (StatusCode::BAD_REQUEST, [NO_STORE], what).into_response();
     };
-    let Ok(_place) = places.try_acquire() else {
+    let Ok(_permit) = permits.try_acquire() else {
         let later = (header::RETRY_AFTER, HeaderValue::from_static("1"));
         let what = "too many requests are waiting here: try again in a second\n";
         return (StatusCode::SERVICE_UNAVAILABLE, [NO_STORE], [later], what).into_response();
@@ -45,8 +45,7 @@ pub async fn slow(State(Room(places)): State<Room>, uri: Uri) -> Response {
     ([NO_STORE], format!("waited {ms} ms\n")).into_response()
 }
 
-/// The wait that a query asks for; what else stands in it is the client's own matter, such as a
-/// number that makes each address different.
+/// The delay that a query asks for. Other parameters, such as a cache buster, are ignored.
 fn wait_ms(query: &str) -> Option<u64> {
     let digits = query.split('&').find_map(|pair| pair.strip_prefix("ms="))?;
     let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());

@@ -6,14 +6,14 @@ use std::{io, iter};
 use tokio_rustls::rustls::crypto::ring;
 use tokio_rustls::rustls::{self, CertificateError, ClientConfig, RootCertStore};
 
-/// Trusts whom this machine trusts.
+/// A client configuration that trusts this machine's root certificates.
 #[expect(
     deprecated,
     reason = "ring lacks key exchange for the age of quantum computers; what has it is built from C"
 )]
 pub fn client_config() -> ClientConfig {
     let mut roots = RootCertStore::empty();
-    // Where a certificate of this machine cannot be read, others may still do.
+    // A certificate that cannot be parsed is skipped.
     roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
     ClientConfig::builder_with_provider(ring::default_provider().into())
         .with_safe_default_protocol_versions()

@@ -1,4 +1,4 @@
-//! One client: what it asks goes to its rooms, what they have for it goes to the client.
+//! One client's connection: it routes the client's requests to rooms, and the rooms' frames to the client.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -13,43 +13,43 @@ use tokio_tungstenite::tungstenite::protocol::frame::coding::CloseCode;
 
 use super::hub::Hub;
 use super::mailbox::Mailbox;
-use super::mistakes::{self, message_number};
+use super::parse::{self, message_number};
 use super::room::{Command, Joiner};
 use crate::metrics::{Refused, Why};
 use crate::socket::{Caller, Received, Socket};
 
-/// Rooms that one connection is in at once.
-const ROOMS: usize = 16;
-/// Refusals for too many requests in a row, after which the connection is closed.
-const HASTE: u32 = 100;
+/// The most rooms that one connection can be in.
+const ROOMS_MAX: usize = 16;
+/// The connection is closed after more than this many rate-limited requests in a row.
+const RATE_LIMITED_MAX: u32 = 100;
 
-/// A client, from its first word to its last.
+/// The state of one client's connection.
 struct Client<'a> {
     hub: &'a Arc<Hub>,
     caller: Caller,
     number: u64,
     mailbox: Arc<Mailbox>,
-    pace: DefaultDirectRateLimiter,
-    haste: u32,
-    seats: HashMap<RoomName, Membership>,
+    rate_limiter: DefaultDirectRateLimiter,
+    rate_limited: u32,
+    memberships: HashMap<RoomName, Membership>,
 }
 
-/// A place in a room.
+/// The client's membership of a room.
 struct Membership {
     who: Id,
     room: mpsc::Sender<Command>,
 }
 
 /// Serves a client until one side closes the connection.
-pub async fn converse(hub: &Arc<Hub>, mut socket: Socket, caller: Caller, number: u64) {
+pub async fn handle_connection(hub: &Arc<Hub>, mut socket: Socket, caller: Caller, number: u64) {
     let mut client = Client {
         hub,
         caller,
         number,
         mailbox: Arc::new(Mailbox::new(hub.limits.space())),
-        pace: RateLimiter::direct(Quota::per_second(hub.limits.asks_per_second)),
-        haste: 0,
-        seats: HashMap::new(),
+        rate_limiter: RateLimiter::direct(Quota::per_second(hub.limits.asks_per_second)),
+        rate_limited: 0,
+        memberships: HashMap::new(),
     };
     let mailbox = Arc::clone(&client.mailbox);
     let end = loop {
@@ -63,13 +63,13 @@ pub async fn converse(hub: &Arc<Hub>, mut socket: Socket, caller: Caller, number
                 Err(end) => break end,
             },
             frames = mailbox.take() => tokio::select! {
-                is_there = socket.send_texts(frames) => if !is_there { break None },
+                is_connected = socket.send_texts(frames) => if !is_connected { break None },
                 end = mailbox.ended() => break Some(end),
             },
             end = mailbox.ended() => break Some(end),
         }
     };
-    // The others learn it before the close handshake, which may take a while.
+    // Leave the rooms before the close handshake, which may take a while.
     client.leave().await;
     if end.as_ref().is_some_and(|(code, _)| *code == close::TOO_SLOW) {
         hub.metrics.too_slow.inc();
@@ -79,25 +79,26 @@ pub async fn converse(hub: &Arc<Hub>, mut socket: Socket, caller: Caller, number
 
 impl Client<'_> {
     async fn ask(&mut self, text: &str) {
-        if !(self.pace.check().is_ok() && self.hub.may_ask(self.caller.network())) {
-            self.haste += 1;
-            if self.haste > HASTE {
+        if !(self.rate_limiter.check().is_ok() && self.hub.check_rate_limit(self.caller.network()))
+        {
+            self.rate_limited += 1;
+            if self.rate_limited > RATE_LIMITED_MAX {
                 self.mailbox.end(close::TOO_FAST, "you send far too many requests");
             }
             let mine = message_number(text);
             return self.refuse(None, mine, Refusal::TooFast, "too fast: try again in a second");
         }
-        self.haste = 0;
-        let ask = match mistakes::read(text) {
-            Ok(ask) => ask,
+        self.rate_limited = 0;
+        let request = match parse::read(text) {
+            Ok(request) => request,
             Err(why) => return self.refuse(None, message_number(text), Refusal::Invalid, &why),
         };
         let number = self.number;
-        match ask {
+        match request {
             Ask::Join(join) => self.join(join).await,
             Ask::Leave { room } => {
-                if let Some(seat) = self.seats.remove(&room) {
-                    seat.leave(number).await;
+                if let Some(membership) = self.memberships.remove(&room) {
+                    membership.leave(number).await;
                 }
             }
             Ask::Say { room, mine, since, text } => {
@@ -121,29 +122,30 @@ impl Client<'_> {
             let why = format!("this server speaks version {VERSION} of the protocol");
             return self.refuse(Some(room), None, Refusal::Version, &why);
         }
-        if self.seats.len() >= ROOMS && !self.seats.contains_key(&room) {
-            let why = format!("one connection can be in at most {ROOMS} rooms: leave one first");
+        if self.memberships.len() >= ROOMS_MAX && !self.memberships.contains_key(&room) {
+            let why =
+                format!("one connection can be in at most {ROOMS_MAX} rooms: leave one first");
             return self.refuse(Some(room), None, Refusal::Full, &why);
         }
-        let who = who(&key);
-        if let Some(seat) = self.seats.remove(&room) {
-            seat.leave(self.number).await;
+        let who = member_id(&key);
+        if let Some(membership) = self.memberships.remove(&room) {
+            membership.leave(self.number).await;
         }
         let mailbox = Arc::clone(&self.mailbox);
         let mut command =
             Command::Join { joiner: Joiner { who, number: self.number, name, mailbox }, after };
         loop {
-            let way = match self.hub.room(&room, self.caller.network()) {
-                Ok(way) => way,
+            let sender = match self.hub.room(&room, self.caller.network()) {
+                Ok(sender) => sender,
                 Err(why) => return self.refuse(Some(room), None, Refusal::Full, why),
             };
-            match way.send(command).await {
+            match sender.send(command).await {
                 Ok(()) => {
-                    self.seats.insert(room, Membership { who, room: way });
+                    self.memberships.insert(room, Membership { who, room: sender });
                     return;
                 }
-                // It has just been closed, because it was empty: it is opened again.
-                Err(mpsc::error::SendError(back)) => command = back,
+                // The room was empty and has just closed, so the loop opens it again.
+                Err(mpsc::error::SendError(unsent)) => command = unsent,
             }
         }
     }
@@ -152,13 +154,13 @@ impl Client<'_> {
         &self,
         room: RoomName,
         mine: Option<u64>,
-        what: impl FnOnce(Id, Arc<Mailbox>) -> Command,
+        make_command: impl FnOnce(Id, Arc<Mailbox>) -> Command,
     ) {
-        let Some(seat) = self.seats.get(&room) else {
+        let Some(membership) = self.memberships.get(&room) else {
             return self.refuse(Some(room), mine, Refusal::NotJoined, "join the room first");
         };
         // A room that has a member is open.
-        let _ = seat.room.send(what(seat.who, Arc::clone(&self.mailbox))).await;
+        let _ = membership.room.send(make_command(membership.who, Arc::clone(&self.mailbox))).await;
     }
 
     fn refuse(&self, room: Option<RoomName>, mine: Option<u64>, why: Refusal, text: &str) {
@@ -167,8 +169,8 @@ impl Client<'_> {
     }
 
     async fn leave(&mut self) {
-        for (_, seat) in self.seats.drain() {
-            seat.leave(self.number).await;
+        for (_, membership) in self.memberships.drain() {
+            membership.leave(self.number).await;
         }
     }
 }
@@ -179,8 +181,8 @@ impl Membership {
     }
 }
 
-/// The public id of a member. It does not reveal the key, with which alone one can speak as the member.
-fn who(key: &Key) -> Id {
+/// The public id of a member. It does not reveal the key, which is needed to act as that member.
+fn member_id(key: &Key) -> Id {
     let digest =
         Sha256::new().chain_update("faultline chat member ").chain_update(&**key).finalize();
     let mut first = [0; 8];

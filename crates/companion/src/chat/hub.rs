@@ -10,20 +10,20 @@ use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
 use tokio::sync::mpsc;
 use tokio_util::task::TaskTracker;
 
-use super::connection::converse;
+use super::connection::handle_connection;
 use super::ids::Ids;
 use super::limits::ChatLimits;
 use super::room::{self, Command};
 use super::store::{Store, StoreError};
 use crate::metrics::ChatMetrics;
-use crate::socket::{Addresses, Caller, Socket};
+use crate::socket::{AddressLimiter, Caller, Socket};
 
-/// Commands that may wait for a room; a connection with more waits for it.
-const COMMANDS: usize = 256;
-/// After so many addresses it is looked which of them are silent again.
-const ADDRESSES: usize = 10_000;
+/// The capacity of a room's command queue. A connection waits while the queue is full.
+const COMMANDS_MAX: usize = 256;
+/// Above this many addresses, the rate limiter drops those that are idle.
+const TRACKED_ADDRESSES: usize = 10_000;
 
-/// The rooms that are open, and the way to each.
+/// The open rooms, each with the sender of its commands.
 type Rooms = Mutex<HashMap<RoomName, mpsc::Sender<Command>>>;
 
 /// The rooms, and what they share.
@@ -35,20 +35,20 @@ pub struct Hub {
     pub store: Store,
     /// The ids of messages.
     pub ids: Ids,
-    /// What this companion is called among others.
+    /// This companion's random id among those that share a backplane.
     pub name: u64,
-    /// What is counted.
+    /// The metrics.
     pub metrics: ChatMetrics,
     rooms: Arc<Rooms>,
-    /// Who has opened them.
-    openers: Addresses,
+    /// Counts the open rooms by the address that opened them.
+    openers: AddressLimiter,
     tasks: TaskTracker,
     connections: AtomicU64,
-    asks: DefaultKeyedRateLimiter<IpAddr>,
+    rate_limiter: DefaultKeyedRateLimiter<IpAddr>,
 }
 
 impl Hub {
-    /// A hub without rooms, over the history that is there.
+    /// Opens the store, and creates a hub without open rooms.
     ///
     /// # Errors
     ///
@@ -59,8 +59,8 @@ impl Hub {
         let store = Store::open(&limits, move |room| lock(&open).contains_key(room)).await?;
         let ids = store.ids().await?;
         Ok(Arc::new(Self {
-            asks: RateLimiter::keyed(Quota::per_second(limits.asks_per_second_and_address)),
-            openers: Addresses::new(limits.rooms_max, limits.rooms_per_address),
+            rate_limiter: RateLimiter::keyed(Quota::per_second(limits.asks_per_second_and_address)),
+            openers: AddressLimiter::new(limits.rooms_max, limits.rooms_per_address),
             limits,
             store,
             ids,
@@ -72,26 +72,26 @@ impl Hub {
         }))
     }
 
-    /// Holds the conversation with one client.
-    pub async fn converse(self: Arc<Self>, socket: Socket, caller: Caller) {
+    /// Serves one client.
+    pub async fn handle_connection(self: Arc<Self>, socket: Socket, caller: Caller) {
         let number = self.connections.fetch_add(1, Ordering::Relaxed);
-        converse(&self, socket, caller, number).await;
+        handle_connection(&self, socket, caller, number).await;
     }
 
-    /// Whether what is said now would be stored.
+    /// Whether a new message could be stored now.
     pub async fn is_ready(&self) -> bool {
-        self.metrics.waiting.get() == 0 && self.store.answers().await
+        self.metrics.waiting.get() == 0 && self.store.is_reachable().await
     }
 
-    /// Whether this address may ask something now.
-    pub fn may_ask(&self, address: IpAddr) -> bool {
-        if self.asks.len() > ADDRESSES {
-            self.asks.retain_recent();
+    /// Whether this address is within its rate limit. Counts the request.
+    pub fn check_rate_limit(&self, address: IpAddr) -> bool {
+        if self.rate_limiter.len() > TRACKED_ADDRESSES {
+            self.rate_limiter.retain_recent();
         }
-        self.asks.check_key(&address).is_ok()
+        self.rate_limiter.check_key(&address).is_ok()
     }
 
-    /// The way to a room, which is opened for this address where it is not open.
+    /// The sender of a room's commands. If the room is not open, opens it and counts it for this address.
     ///
     /// # Errors
     ///
@@ -112,7 +112,7 @@ impl Hub {
             "too many rooms were opened from your address: join one of them, or leave one and try \
              again in a few minutes"
         })?;
-        let (sender, commands) = mpsc::channel(COMMANDS);
+        let (sender, commands) = mpsc::channel(COMMANDS_MAX);
         rooms.insert(name.clone(), sender.clone());
         self.tasks.spawn(room::run(Arc::clone(self), name.clone(), opener, commands));
         Ok(sender)
@@ -130,7 +130,7 @@ impl Hub {
         is_over
     }
 
-    /// Waits until all that was taken is stored, and closes the history. Nobody is connected any more.
+    /// Waits until all accepted messages are stored, and closes the store. Call it after all clients have disconnected.
     pub async fn close(&self) {
         lock(&self.rooms).clear();
         self.tasks.close();
@@ -139,7 +139,7 @@ impl Hub {
     }
 }
 
-/// The list is whole after every statement.
+/// Ignores poisoning, because no panic can leave the map inconsistent.
 fn lock(rooms: &Rooms) -> MutexGuard<'_, HashMap<RoomName, mpsc::Sender<Command>>> {
     rooms.lock().unwrap_or_else(PoisonError::into_inner)
 }

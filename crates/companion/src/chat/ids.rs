@@ -17,13 +17,13 @@ use tokio::time::{Instant, timeout};
 pub const AHEAD_MS: u64 = 60_000;
 /// How many workers can make ids at once.
 pub const WORKERS: u64 = 1 << 10;
-/// How long to wait for the first lease before anything is refused for want of it.
+/// How long to wait for the first lease before messages are refused for lack of it.
 const FIRST_LEASE: Duration = Duration::from_secs(5);
 
-/// Why a message gets no id, and so is not taken.
+/// Why a message gets no id, and so is refused.
 #[derive(Debug, Error, PartialEq, Eq)]
 pub enum NoId {
-    /// No number of a worker is leased.
+    /// No worker id is leased.
     #[error("this server cannot make ids, because it has lost its backplane")]
     NoNumber,
     /// The clock has been set back by more than ids can run ahead, or is wrong altogether.
@@ -31,14 +31,14 @@ pub enum NoId {
     Clock(#[from] IdError),
 }
 
-/// Makes ids for everything that is said here.
+/// Generates the ids of this companion's messages.
 #[derive(Debug)]
 pub struct Ids(Arc<Shared>);
 
 #[derive(Debug, Default)]
 struct Shared {
     worker: RwLock<Option<Worker>>,
-    /// Rings when there is a worker.
+    /// Signals that a worker id was leased.
     leased: Notify,
 }
 
@@ -46,17 +46,17 @@ struct Shared {
 struct Worker {
     generator: Generator<SystemClock, Twitter>,
     number: u64,
-    /// When the number is another's; never, where it is not leased.
+    /// When the lease expires; `None` if the worker id needs no lease.
     until: Option<Instant>,
 }
 
-/// The other end of ids whose number is leased.
+/// The handle through which the backplane grants and renews a worker id.
 #[derive(Debug)]
 pub struct Lease(Weak<Shared>);
 
 impl Ids {
-    /// Ids of the only worker that there is, later than the last one that is known.
-    pub fn alone(last: Option<Id>) -> Result<Self, LayoutError> {
+    /// Ids for a single server. They are greater than `last`.
+    pub fn single_worker(last: Option<Id>) -> Result<Self, LayoutError> {
         let generator = generator(0)?;
         let generator = match last {
             Some(last) => generator.after(last),
@@ -66,7 +66,7 @@ impl Ids {
         Ok(Self(Arc::new(Shared { worker, leased: Notify::new() })))
     }
 
-    /// Ids that there are from the first lease on.
+    /// Ids that can be generated once a worker id is leased.
     pub fn leased() -> (Self, Lease) {
         let shared = Arc::default();
         let lease = Lease(Arc::downgrade(&shared));
@@ -76,15 +76,14 @@ impl Ids {
     /// Waits for the first lease, but not for ever.
     pub async fn wait(&self) {
         let leased = self.0.leased.notified();
-        let is_here = self.0.worker.read().unwrap_or_else(PoisonError::into_inner).is_some();
-        if !is_here {
-            // Without one, what is said is refused with the reason.
+        let is_leased = self.0.worker.read().unwrap_or_else(PoisonError::into_inner).is_some();
+        if !is_leased {
+            // Without a lease, messages are refused with the reason.
             let _ = timeout(FIRST_LEASE, leased).await;
         }
     }
 
-    /// The next id, without waiting: a refused message can be sent again, but a room that waited for a
-    /// clock would be silent for as long.
+    /// The next id, without waiting. A refused message can be resent, but waiting for the clock would block the room.
     pub fn next(&self) -> Result<Id, NoId> {
         let worker = self.0.worker.read().unwrap_or_else(PoisonError::into_inner);
         let leased = |worker: &&Worker| worker.until.is_none_or(|until| Instant::now() < until);
@@ -94,12 +93,12 @@ impl Ids {
 }
 
 impl Lease {
-    /// Whether nobody makes ids any more.
+    /// Whether the generator was dropped.
     pub fn is_over(&self) -> bool {
         self.0.strong_count() == 0
     }
 
-    /// Takes a number, or keeps it, until an instant.
+    /// Sets or renews the worker id until this instant.
     pub fn take(&self, number: u64, until: Instant) {
         let Some(shared) = self.0.upgrade() else { return };
         let mut worker = shared.worker.write().unwrap_or_else(PoisonError::into_inner);
@@ -147,11 +146,11 @@ mod tests {
 
     #[test]
     fn ids_go_on_after_the_last_that_is_known() {
-        let last = Ids::alone(None).unwrap().next().unwrap();
+        let last = Ids::single_worker(None).unwrap().next().unwrap();
         let later = |ms: u64| Id::new(last.get() + (ms << 22));
-        assert!(Ids::alone(Some(later(1))).unwrap().next().unwrap() > later(1));
+        assert!(Ids::single_worker(Some(later(1))).unwrap().next().unwrap() > later(1));
         // As after the clock was set back by an hour.
-        let next = Ids::alone(Some(later(3_600_000))).unwrap().next();
+        let next = Ids::single_worker(Some(later(3_600_000))).unwrap().next();
         assert!(matches!(next, Err(NoId::Clock(_))), "{next:?}");
     }
 }

@@ -132,12 +132,12 @@ pub struct ChatLimits {
 }
 
 impl ChatLimits {
-    /// What a room holds.
+    /// How many messages a room keeps in memory.
     pub fn hold(&self) -> Retention {
         Retention { entries: self.held_messages, bytes: self.held_bytes }
     }
 
-    /// What may wait for one reader.
+    /// The limits of one client's send queue.
     pub fn space(&self) -> Space {
         Space { frames: self.outbox_frames, bytes: self.outbox_bytes }
     }

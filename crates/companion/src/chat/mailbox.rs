@@ -1,4 +1,4 @@
-//! What rooms have for one connection: its outbox, with a bell.
+//! The send queue of one connection, which rooms fill.
 
 use std::collections::VecDeque;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -14,11 +14,11 @@ use crate::socket::CloseReason;
 /// Frames for one connection. Putting one here never blocks.
 #[derive(Debug)]
 pub struct Mailbox {
-    inside: Mutex<Inner>,
+    inner: Mutex<Inner>,
     space: Space,
-    /// Rings when something is there that was not.
-    bell: Notify,
-    /// Rings when the connection is to be ended, even while it is being written to.
+    /// Signals that the queue is no longer empty.
+    not_empty: Notify,
+    /// Signals that the connection must close, even during a write.
     end: Notify,
 }
 
@@ -49,78 +49,77 @@ fn frames(items: VecDeque<Item>) -> impl Iterator<Item = Utf8Bytes> + Send {
     })
 }
 
-/// A message as all its readers get it.
-pub fn frame(tell: &Tell) -> Utf8Bytes {
-    // Nothing in the protocol has a form that JSON lacks.
-    serde_json::to_string(tell).unwrap_or_default().into()
+/// Serializes a message once for all its receivers.
+pub fn frame(message: &Tell) -> Utf8Bytes {
+    // Every message of the protocol can be serialized as JSON.
+    serde_json::to_string(message).unwrap_or_default().into()
 }
 
 impl Mailbox {
-    /// A mailbox with so much space.
+    /// An empty mailbox with these limits.
     pub fn new(space: Space) -> Self {
-        Self { inside: Mutex::default(), space, bell: Notify::new(), end: Notify::new() }
+        Self { inner: Mutex::default(), space, not_empty: Notify::new(), end: Notify::new() }
     }
 
-    /// Puts a frame here. `false` when the reader is too slow, and its connection then ends, or when
-    /// that is to end anyway.
+    /// Queues a frame. Returns `false` if the connection is closing, or if the queue overflows, which closes it.
     pub fn put(&self, frame: Utf8Bytes) -> bool {
         let bytes = frame.len();
         self.put_item(Item::Frame(frame), bytes)
     }
 
-    /// The same for the answer to a join.
+    /// Queues the response to a join, like [`Self::put`].
     pub fn welcome(&self, welcome: Welcome) -> bool {
         let bytes = size_of_val(&*welcome.past) + size_of_val(&*welcome.here);
         self.put_item(Item::Welcome(Box::new(welcome)), bytes)
     }
 
     fn put_item(&self, item: Item, bytes: usize) -> bool {
-        let mut inside = self.lock();
-        if inside.end.is_some() {
+        let mut inner = self.lock();
+        if inner.end.is_some() {
             return false;
         }
-        let was_empty = inside.outbox.is_empty();
-        let largest = if was_empty { 0 } else { inside.largest };
-        inside.largest = bytes.max(largest);
-        if inside.outbox.put(item, bytes.min(largest), self.space) {
-            drop(inside);
+        let was_empty = inner.outbox.is_empty();
+        let largest = if was_empty { 0 } else { inner.largest };
+        inner.largest = bytes.max(largest);
+        if inner.outbox.put(item, bytes.min(largest), self.space) {
+            drop(inner);
             if was_empty {
-                self.bell.notify_one();
+                self.not_empty.notify_one();
             }
             return true;
         }
-        drop(inside);
+        drop(inner);
         self.end(close::TOO_SLOW, "you read too slowly: reconnect to receive the rest");
         false
     }
 
-    /// Puts a message here for this reader alone.
-    pub fn send(&self, tell: &Tell) -> bool {
-        self.put(frame(tell))
+    /// Serializes and queues a message for this client alone.
+    pub fn send(&self, message: &Tell) -> bool {
+        self.put(frame(message))
     }
 
-    /// Has the connection ended. The first reason counts.
+    /// Asks the connection to close. The first reason counts.
     pub fn end(&self, code: u16, why: &'static str) {
         self.lock().end.get_or_insert((code, why.into()));
         self.end.notify_one();
     }
 
-    /// Waits until there is something, and takes it all.
+    /// Waits until the queue is not empty, and takes all its frames.
     pub async fn take(&self) -> impl Iterator<Item = Utf8Bytes> + Send + use<> {
         loop {
             let items = self.lock().outbox.take();
             if !items.is_empty() {
                 return frames(items);
             }
-            self.bell.notified().await;
+            self.not_empty.notified().await;
         }
     }
 
     /// Takes the frames to send before the close frame. There are none if the mailbox overflowed: a
     /// frame may have been dropped, and later ones would leave a gap.
     pub fn rest(&self) -> impl Iterator<Item = Utf8Bytes> + Send + use<> {
-        let mut inside = self.lock();
-        frames(if inside.end.is_some() { VecDeque::new() } else { inside.outbox.take() })
+        let mut inner = self.lock();
+        frames(if inner.end.is_some() { VecDeque::new() } else { inner.outbox.take() })
     }
 
     /// Waits until the connection is to be ended.
@@ -133,14 +132,14 @@ impl Mailbox {
         }
     }
 
-    /// Whether nothing waits: then the client keeps up, and may receive what can be left out.
+    /// Whether the queue is empty. The client then keeps up, and may receive optional frames.
     pub fn is_idle(&self) -> bool {
         self.lock().outbox.is_empty()
     }
 
-    /// What stands here is whole after every statement.
+    /// Ignores poisoning, because no panic can leave the state inconsistent.
     fn lock(&self) -> MutexGuard<'_, Inner> {
-        self.inside.lock().unwrap_or_else(PoisonError::into_inner)
+        self.inner.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

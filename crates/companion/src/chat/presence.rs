@@ -1,7 +1,7 @@
 //! Who is in a room at other companions.
 //!
-//! Each tells all of its people whenever that changes, and now and then: so what is lost is made up
-//! for by what comes next, and the people of a companion that is silent are gone.
+//! Each companion publishes its whole member list on every change, and at intervals. So the next list makes up for a
+//! lost one, and the members of a silent companion expire.
 
 use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
@@ -11,8 +11,8 @@ use chat_room::protocol::Person;
 use ids::written::Id;
 use tokio::time::Instant;
 
-/// After so long without a word a companion is taken for gone.
-pub const SILENCE: Duration = Duration::from_secs(30);
+/// A companion's members expire after this time without an update.
+pub const PRESENCE_TTL: Duration = Duration::from_secs(30);
 
 /// The people of a room at other companions.
 #[derive(Debug, Default)]
@@ -27,14 +27,14 @@ struct Presence {
 /// What has changed.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Change {
-    /// Who is there now and was not.
-    pub came: Vec<Person>,
-    /// Who was there and is not any more.
+    /// The members that have joined, or changed their name.
+    pub joined: Vec<Person>,
+    /// The members that have left.
     pub left: Vec<Id>,
 }
 
 impl RemotePresence {
-    /// Everybody.
+    /// The members at all other companions.
     pub fn people(&self) -> BTreeMap<Id, Name> {
         self.0.values().flat_map(|presence| presence.people.clone()).collect()
     }
@@ -48,17 +48,17 @@ impl RemotePresence {
     }
 
     /// Forgets the companions that have been silent for too long.
-    pub fn forget(&mut self, now: Instant) -> Change {
-        self.change(|all| all.retain(|_, presence| now - presence.updated < SILENCE))
+    pub fn expire(&mut self, now: Instant) -> Change {
+        self.change(|all| all.retain(|_, presence| now - presence.updated < PRESENCE_TTL))
     }
 
     fn change(&mut self, how: impl FnOnce(&mut HashMap<u64, Presence>)) -> Change {
         let before = self.people();
         how(&mut self.0);
         let after = self.people();
-        let came = after.iter().filter(|(who, name)| before.get(who) != Some(name));
+        let joined = after.iter().filter(|(who, name)| before.get(who) != Some(name));
         Change {
-            came: came.map(|(who, name)| Person { who: *who, name: name.clone() }).collect(),
+            joined: joined.map(|(who, name)| Person { who: *who, name: name.clone() }).collect(),
             left: before.into_keys().filter(|who| !after.contains_key(who)).collect(),
         }
     }
@@ -76,13 +76,13 @@ mod tests {
     fn changes_are_told_once_and_silence_ends_a_companion() {
         let (mut elsewhere, start) = (RemotePresence::default(), Instant::now());
         let change = elsewhere.update(1, vec![person(1), person(2)], start);
-        assert_eq!(change, Change { came: vec![person(1), person(2)], left: vec![] });
+        assert_eq!(change, Change { joined: vec![person(1), person(2)], left: vec![] });
         let change = elsewhere.update(1, vec![person(2)], start);
-        assert_eq!(change, Change { came: vec![], left: vec![Id::new(1)] });
+        assert_eq!(change, Change { joined: vec![], left: vec![Id::new(1)] });
         // A person who moves to another companion has never left.
-        let later = start + SILENCE / 2;
+        let later = start + PRESENCE_TTL / 2;
         assert_eq!(elsewhere.update(2, vec![person(2)], later), Change::default());
-        assert_eq!(elsewhere.forget(start + SILENCE), Change::default());
-        assert_eq!(elsewhere.forget(later + SILENCE).left, [Id::new(2)]);
+        assert_eq!(elsewhere.expire(start + PRESENCE_TTL), Change::default());
+        assert_eq!(elsewhere.expire(later + PRESENCE_TTL).left, [Id::new(2)]);
     }
 }

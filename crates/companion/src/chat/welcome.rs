@@ -21,18 +21,18 @@ pub fn frames(mut welcome: Welcome) -> Vec<Utf8Bytes> {
     // The client's own entry stays in the welcome.
     let own_at = here.iter().position(|person| person.who == own);
     let mut own = Vec::from_iter(own_at.map(|at| here.remove(at)));
-    beyond(&mut own, &mut left);
-    let (came, said) = (beyond(&mut here, &mut left), beyond(&mut past, &mut left));
+    split_overflow(&mut own, &mut left);
+    let (came, said) = (split_overflow(&mut here, &mut left), split_overflow(&mut past, &mut left));
     let at = own_at.unwrap_or(0).min(here.len());
     here.splice(at..at, own);
     let came = came.into_iter().map(|person| Tell::Came { room: room.clone(), person });
     let said = said.chunks(SAID_MAX).map(|it| Tell::Said { room: room.clone(), said: it.to_vec() });
     let first = Tell::Welcome(Welcome { here, past, ..welcome });
-    [first].into_iter().chain(came).chain(said).map(|tell| frame(&tell)).collect()
+    [first].into_iter().chain(came).chain(said).map(|message| frame(&message)).collect()
 }
 
 /// Cuts off the items that do not fit into the bytes that are left.
-fn beyond<T: Serialize>(items: &mut Vec<T>, left: &mut usize) -> Vec<T> {
+fn split_overflow<T: Serialize>(items: &mut Vec<T>, left: &mut usize) -> Vec<T> {
     let fits = |item: &&T| {
         let with_comma = serde_json::to_vec(item).map_or(0, |json| json.len()) + 1;
         left.checked_sub(with_comma).map(|rest| *left = rest).is_some()
@@ -81,8 +81,8 @@ mod tests {
             let mut tells = frames.iter().map(|frame| serde_json::from_str(frame).unwrap());
             let Some(Tell::Welcome(mut got)) = tells.next() else { panic!("no welcome") };
             assert!(got.here.iter().any(|person| person.who == got.who));
-            for tell in tells {
-                match tell {
+            for message in tells {
+                match message {
                     Tell::Came { person, .. } => got.here.push(person),
                     Tell::Said { said, .. } => got.past.extend(said),
                     other => panic!("{other:?}"),

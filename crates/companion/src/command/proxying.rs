@@ -12,7 +12,7 @@ use crate::limits::time;
 use crate::proxies::{Proxies, Trust};
 
 /// As nginx's `proxy_read_timeout`.
-const PATIENCE: Duration = Duration::from_secs(60);
+const READ_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Lets the switch `--trust-proxy` take addresses.
 pub fn with_addresses(switch: Arg) -> Arg {
@@ -90,7 +90,7 @@ impl FromArgMatches for ProxyingFlags {
             let is_set = matches.value_source(id) != Some(ValueSource::DefaultValue);
             matches.get_one(id).copied().filter(|_| is_set)
         };
-        let patience = set("edge_timeout").or(set("request_timeout")).unwrap_or(PATIENCE);
+        let patience = set("edge_timeout").or(set("request_timeout")).unwrap_or(READ_TIMEOUT);
         let proxying = Proxying {
             proxies: Proxies(trusted.collect()),
             patience,

@@ -108,7 +108,7 @@ impl Serve {
         let pages = pages(self.site, packed);
         let listener = crate::bind(self.listen).await?;
         let url = links::url_of(listener.local_addr()?);
-        // The companion first waits for this when all else has started.
+        // The companion first polls this future when everything else has started.
         let stop = async move {
             tracing::info!("ready at {url}");
             stop.await;
@@ -121,10 +121,10 @@ impl Serve {
     }
 }
 
-/// The site that is asked for, or the best one there is: chat and edge need none.
-fn pages(asked: Option<PathBuf>, packed: Option<PackedSite>) -> Pages {
+/// The requested site, or else the best available one. Chat and edge need none.
+fn pages(requested: Option<PathBuf>, packed: Option<PackedSite>) -> Pages {
     let built = || Path::new(BUILT).join("index.html").is_file().then(|| BUILT.into());
-    match (asked, packed) {
+    match (requested, packed) {
         (Some(folder), _) => Pages::Folder(folder),
         (None, Some(site)) => Pages::Packed(site),
         (None, None) => built().map_or_else(

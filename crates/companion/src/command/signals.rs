@@ -1,7 +1,7 @@
 //! How a person or a system asks a command to end.
 
 /// Completes at SIGINT, SIGTERM, SIGQUIT or SIGHUP. A SIGHUP that is ignored, as under `nohup`, stays ignored. The
-/// handlers stand before this returns, so that no signal is missed meanwhile. Wants a runtime of tokio around it.
+/// handlers are installed before this returns, so no signal is missed meanwhile. Needs a tokio runtime.
 ///
 /// After SIGHUP the terminal is gone and `eprintln!` panics: what runs before the clean-up writes with
 /// [`note`](command_kit::output::note).

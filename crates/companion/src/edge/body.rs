@@ -1,4 +1,4 @@
-//! What an answer's body comes from.
+//! The sources of a response's body.
 
 use std::pin::Pin;
 use std::task::{Context, Poll};
@@ -17,17 +17,17 @@ use super::upstream::Lease;
 
 /// How much of a body is read before the client gets any, so that another origin can still be asked.
 const AHEAD_BYTES: usize = 256 * 1024;
-/// For how long, if the body has a length.
+/// The time limit of that read-ahead, if the body has a length.
 const AHEAD_TIME: Duration = Duration::from_secs(1);
-/// And if it has none: it may be a stream of events.
+/// The time limit if the body has no length, because it may be a stream of events.
 const AHEAD_STREAM_TIME: Duration = Duration::from_millis(100);
 
 /// The body of an answer.
 #[derive(Debug)]
 pub enum Body {
-    /// Bytes that are all here.
+    /// A complete body in memory.
     Whole(Bytes),
-    /// What others read as well, while it comes.
+    /// A body that is still arriving, and that other clients read too.
     Shared(Reader),
     /// For this client alone, as it comes from the origin.
     Passing(Awaited),
@@ -72,29 +72,29 @@ impl HttpBody for Body {
     }
 }
 
-/// What comes from the origin, as long as some of it comes in time.
+/// A body from the origin, with a read timeout.
 #[derive(Debug)]
 pub struct Awaited {
     body: Incoming,
-    patience: Duration,
-    /// Runs while nothing comes.
+    read_timeout: Duration,
+    /// The read timeout's timer, which runs while no data arrives.
     end: Option<Pin<Box<Sleep>>>,
-    /// Its place among the origin's requests, and its connection.
+    /// Holds the request's permit and connection until the body is dropped.
     _lease: Lease,
     /// What was read ahead.
     ahead: Vec<u8>,
     /// What came after that, if the data ended there: trailers, or nothing.
     rest: Option<Box<Option<Frame<Bytes>>>>,
-    /// Its count at one of several origins.
+    /// Counts the request as open at its origin, if there are several origins.
     pub(super) counted: Option<Counted>,
 }
 
 impl Awaited {
-    /// Waits for each part at most for `patience`, and holds `lease` meanwhile.
-    pub(super) fn new(body: Incoming, patience: Duration, lease: Lease) -> Self {
+    /// Waits for each part at most for `read_timeout`, and holds `lease` meanwhile.
+    pub(super) fn new(body: Incoming, read_timeout: Duration, lease: Lease) -> Self {
         Self {
             body,
-            patience,
+            read_timeout,
             end: None,
             _lease: lease,
             ahead: Vec::new(),
@@ -140,8 +140,8 @@ impl HttpBody for Awaited {
             self.end = None;
             return Poll::Ready(frame.map(|frame| frame.map_err(Into::into)));
         }
-        let patience = self.patience;
-        let end = self.end.get_or_insert_with(|| Box::pin(sleep(patience)));
+        let read_timeout = self.read_timeout;
+        let end = self.end.get_or_insert_with(|| Box::pin(sleep(read_timeout)));
         match end.as_mut().poll(context) {
             Poll::Ready(()) => Poll::Ready(Some(Err("the origin stopped in the middle".into()))),
             Poll::Pending => Poll::Pending,

@@ -50,7 +50,7 @@ impl FetchResult {
 pub struct Streaming {
     /// Status and fields.
     pub head: Head,
-    /// The terms on which it will be stored.
+    /// The freshness rules under which it will be stored.
     pub terms: Terms,
     /// The body, as far as it has come.
     pub fill: Arc<Fill>,
@@ -75,23 +75,23 @@ pub struct Fetch {
     /// The key under which followers find it.
     pub key: Key,
     /// The header fields of the request that caused it.
-    pub asked: HeaderMap,
-    /// What `Cache-Status` is to say of the response.
+    pub request_headers: HeaderMap,
+    /// The detail for `Cache-Status`.
     pub detail: OnceLock<&'static str>,
     /// Header fields for the leader alone.
     withheld: OnceLock<HeaderMap>,
     /// Whether a purge or a write has invalidated it. Its response is then not stored.
     is_invalidated: AtomicBool,
     result: SetOnce<FetchResult>,
-    own: Mutex<Option<(Response<Awaited>, &'static str)>>,
+    private: Mutex<Option<(Response<Awaited>, &'static str)>>,
 }
 
 impl Fetch {
-    /// Puts the fields aside that the origin keeps out of stores, for the leader.
+    /// Saves for the leader the header fields that the origin forbids caches to store.
     pub fn withhold(&self, answer: &HeaderMap) {
         let fields = Map(answer);
         let is_withheld = |(name, _): &(&HeaderName, _)| {
-            withheld(&fields).any(|own| own.eq_ignore_ascii_case(name.as_str().as_bytes()))
+            withheld(&fields).any(|field| field.eq_ignore_ascii_case(name.as_str().as_bytes()))
                 && !passing::is_for_one_connection(name.as_str(), &fields)
         };
         let lines = answer.iter().filter(is_withheld);
@@ -120,17 +120,17 @@ impl Fetch {
     /// Finishes with a response for the leader alone, and the reason.
     pub fn finish_private(&self, response: Response<Awaited>, why: &'static str) {
         let status = response.status();
-        *lock(&self.own) = Some((response, why));
+        *lock(&self.private) = Some((response, why));
         self.finish(FetchResult::Private(status));
     }
 
     /// Takes the response for the leader alone, and the reason.
     pub fn take_private(&self) -> Option<(Response<Awaited>, &'static str)> {
-        lock(&self.own).take()
+        lock(&self.private).take()
     }
 
     /// Whether it can answer a request that comes now: a response that is already arriving may be stale.
-    fn is_fit(&self, now_ms: i64) -> bool {
+    fn can_serve(&self, now_ms: i64) -> bool {
         match self.result.get() {
             None => true,
             Some(FetchResult::Streaming(streaming)) => {
@@ -146,7 +146,7 @@ impl Fetch {
     }
 }
 
-/// All fetches that may bring something to keep.
+/// All running fetches whose response may be stored.
 #[derive(Debug, Default)]
 pub struct Fetches {
     open: Mutex<Open>,
@@ -189,24 +189,24 @@ impl Fetches {
     pub fn join_or_start(
         &self,
         key: Key,
-        asked: &HeaderMap,
+        request_headers: &HeaderMap,
         coalesce: Coalesce,
         has_store_changed: impl FnOnce() -> bool,
     ) -> Option<Role> {
         let mut open = lock(&self.open);
-        let is_fit = |fetch: &&Arc<Fetch>| match coalesce {
+        let can_serve = |fetch: &&Arc<Fetch>| match coalesce {
             Coalesce::Never => false,
-            Coalesce::IfFresh(now_ms) => fetch.is_fit(now_ms),
+            Coalesce::IfFresh(now_ms) => fetch.can_serve(now_ms),
             Coalesce::Always => true,
         };
-        if let Some(fetch) = open.by_key.get(&key).filter(is_fit) {
+        if let Some(fetch) = open.by_key.get(&key).filter(can_serve) {
             return Some(Role::Follower(Arc::clone(fetch)));
         }
         let is_shared = coalesce != Coalesce::Never;
         if is_shared && has_store_changed() {
             return None;
         }
-        let fetch = open.add(key, asked.clone());
+        let fetch = open.add(key, request_headers.clone());
         if is_shared {
             open.by_key.insert(fetch.key.clone(), Arc::clone(&fetch));
         }
@@ -220,8 +220,8 @@ impl Fetches {
 
     /// Starts a fetch for a request that was sent after so many purges. A later purge invalidates
     /// it.
-    pub fn start_late(&self, key: Key, asked: HeaderMap, purges: u64) -> Arc<Fetch> {
-        let fetch = lock(&self.open).add(key, asked);
+    pub fn start_late(&self, key: Key, request_headers: HeaderMap, purges: u64) -> Arc<Fetch> {
+        let fetch = lock(&self.open).add(key, request_headers);
         fetch.is_invalidated.fetch_or(purges != self.purges(), Ordering::Relaxed);
         fetch
     }
@@ -245,52 +245,52 @@ impl Fetches {
         fetch.finish(FetchResult::Failed(Failure::Disconnected));
         let mut open = lock(&self.open);
         open.stop_sharing(fetch);
-        open.all.remove(&place(fetch));
+        open.all.remove(&fetch_id(fetch));
     }
 
-    /// Invalidates the fetches whose path and query match `is_meant`, and runs `remove`, which
+    /// Invalidates the fetches whose path and query match `is_purged`, and runs `remove`, which
     /// purges the store. A new request waits meanwhile, so that it does not find what is about to
     /// be removed.
-    pub fn invalidate<T>(&self, is_meant: impl Fn(&str) -> bool, remove: impl FnOnce() -> T) -> T {
+    pub fn invalidate<T>(&self, is_purged: impl Fn(&str) -> bool, remove: impl FnOnce() -> T) -> T {
         let mut open = lock(&self.open);
         self.purges.fetch_add(1, Ordering::SeqCst);
-        for fetch in open.all.values().filter(|fetch| is_meant(fetch.key.path())) {
+        for fetch in open.all.values().filter(|fetch| is_purged(fetch.key.path())) {
             fetch.is_invalidated.store(true, Ordering::Relaxed);
         }
-        open.by_key.retain(|key, _| !is_meant(key.path()));
+        open.by_key.retain(|key, _| !is_purged(key.path()));
         remove()
     }
 }
 
 impl Open {
-    fn add(&mut self, key: Key, asked: HeaderMap) -> Arc<Fetch> {
+    fn add(&mut self, key: Key, request_headers: HeaderMap) -> Arc<Fetch> {
         let fetch = Arc::new(Fetch {
             key,
-            asked,
+            request_headers,
             detail: OnceLock::new(),
             withheld: OnceLock::new(),
             is_invalidated: AtomicBool::new(false),
             result: SetOnce::new(),
-            own: Mutex::default(),
+            private: Mutex::default(),
         });
-        self.all.insert(place(&fetch), Arc::clone(&fetch));
+        self.all.insert(fetch_id(&fetch), Arc::clone(&fetch));
         fetch
     }
 
     fn stop_sharing(&mut self, fetch: &Arc<Fetch>) {
-        if self.by_key.get(&fetch.key).is_some_and(|own| Arc::ptr_eq(own, fetch)) {
+        if self.by_key.get(&fetch.key).is_some_and(|shared| Arc::ptr_eq(shared, fetch)) {
             self.by_key.remove(&fetch.key);
         }
     }
 }
 
-fn place(fetch: &Arc<Fetch>) -> usize {
+fn fetch_id(fetch: &Arc<Fetch>) -> usize {
     Arc::as_ptr(fetch).addr()
 }
 
 /// Locks a mutex, also after a panic.
 pub fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    // Nothing is left half done under these locks.
+    // No panic can leave the data under these locks inconsistent.
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 

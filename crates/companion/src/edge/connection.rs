@@ -34,11 +34,11 @@ const LINGER_SILENCE: Duration = Duration::from_secs(5);
 pub struct Connection {
     /// Its socket.
     pub wire: Wire,
-    /// What has been read and not answered.
+    /// The bytes that were read and not handled yet.
     pub unread: BytesMut,
     /// The other end.
     pub peer: IpAddr,
-    /// From when on its next answer is the last.
+    /// The end of its lifetime. The next response after that is the last.
     pub end: Instant,
     /// The connection to an origin on which its client has logged in.
     pub pinned: Pinned,
@@ -69,21 +69,21 @@ enum Next {
 
 impl Edge {
     /// Serves a connection until its client leaves, a bound is met, or the program stops.
-    pub(super) async fn converse(self, peer: IpAddr, wire: Wire) -> io::Result<()> {
+    pub(super) async fn handle_connection(self, peer: IpAddr, wire: Wire) -> io::Result<()> {
         let limits = &self.0.limits;
         let mut idle_since = Instant::now();
         let end = idle_since + limits.connection_lifetime;
         let mut connection =
             Connection { wire, unread: BytesMut::new(), peer, end, pinned: Pinned::default() };
-        // A token of its own: all threads would meet at the lock of a shared one.
+        // A child token, because all threads would contend for the lock of a shared one.
         let token = self.0.open.stop.child_token();
         let mut stop = pin!(token.cancelled());
-        let mut overdue = pin!(async {
+        let mut drain_deadline = pin!(async {
             token.cancelled().await;
             sleep(limits.drain_timeout).await;
         });
-        // It is set again only when it rings, which costs less than a timer for each request.
-        let mut alarm = pin!(sleep_until(idle_since + limits.header_timeout));
+        // The timer is reset only when it fires, which costs less than a timer for each request.
+        let mut idle_timer = pin!(sleep_until(idle_since + limits.header_timeout));
         let (mut head, mut direct, mut relay) = (Vec::new(), Direct::default(), Relay::new());
         loop {
             match self.next(&connection, idle_since < end, &mut head, &mut relay) {
@@ -95,12 +95,12 @@ impl Edge {
                             return Ok(());
                         },
                         () = &mut stop => return Ok(()),
-                        () = &mut alarm => {
-                            let late = idle_since + limits.header_timeout;
-                            if late <= Instant::now() {
+                        () = &mut idle_timer => {
+                            let deadline = idle_since + limits.header_timeout;
+                            if deadline <= Instant::now() {
                                 return Ok(());
                             }
-                            alarm.as_mut().reset(late);
+                            idle_timer.as_mut().reset(deadline);
                         }
                     }
                     continue;
@@ -111,7 +111,7 @@ impl Edge {
                     tokio::select! {
                         biased;
                         sent = connection.wire.write_all_buf(&mut answer) => sent?,
-                        () = &mut overdue => return Ok(()),
+                        () = &mut drain_deadline => return Ok(()),
                     }
                 }
                 Next::Get(length, request) => {
@@ -131,7 +131,7 @@ impl Edge {
                         is_open = serve => if !is_open? {
                             return connection.wire.shutdown().await;
                         },
-                        () = &mut overdue => return Ok(()),
+                        () = &mut drain_deadline => return Ok(()),
                     }
                 }
                 Next::Other(length) => {
@@ -155,7 +155,7 @@ impl Edge {
     fn next(
         &self,
         connection: &Connection,
-        may_stay: bool,
+        may_keep_alive: bool,
         head: &mut Vec<u8>,
         relay: &mut Relay,
     ) -> Next {
@@ -166,7 +166,7 @@ impl Edge {
         match request.parse_with_uninit_headers(&unread[..most.min(unread.len())], &mut fields) {
             Ok(Status::Partial) if unread.len() < most => Next::Partial,
             Ok(Status::Complete(length)) => {
-                let is_plain = may_stay && !pinned.takes(&Lines(request.headers));
+                let is_plain = may_keep_alive && !pinned.takes(&Lines(request.headers));
                 let hit = is_plain.then(|| self.hit(&request, self.0.proxies.trusts(*peer), head));
                 if let Some(stored) = hit.flatten() {
                     return Next::Hit(length, stored);

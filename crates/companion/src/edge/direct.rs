@@ -27,7 +27,7 @@ use super::{Body, Edge};
 /// The number of fields that the edge adds to a request.
 const ADDED_FIELDS: usize = 6;
 
-/// The request, if it is a GET of HTTP/1.1 that ends with its head. hyper judges all others.
+/// The request, if it is an HTTP/1.1 GET without a body. hyper handles all others.
 pub fn request(head: &httparse::Request<'_, '_>) -> Option<Request<Upload>> {
     if (head.method, head.version) != (Some("GET"), Some(1)) {
         return None;
@@ -79,7 +79,7 @@ pub fn write_date(out: &mut Vec<u8>) {
 /// The state that the requests of one connection reuse.
 #[derive(Default)]
 pub struct Direct {
-    ahead: InterimQueue,
+    interim_queue: InterimQueue,
     forwarding: Forwarding,
     /// Bytes to write before the next part of the body.
     out: Vec<u8>,
@@ -95,7 +95,7 @@ impl Direct {
         handover: Option<Box<Handover>>,
     ) -> io::Result<bool> {
         let wants_close = wants_close(&Map(request.headers())) != Some(false);
-        let interim = self.ahead.open();
+        let interim = self.interim_queue.open();
         let (head, body) = {
             let (peer, pinned) = (Some(connection.peer), connection.pinned.clone());
             let answer = pin!(edge.answer(
@@ -106,9 +106,9 @@ impl Direct {
                 &mut self.forwarding,
                 handover
             ));
-            attend(connection, Some(&self.ahead), answer).await?.into_parts()
+            watch_client(connection, Some(&self.interim_queue), answer).await?.into_parts()
         };
-        attend(connection, Some(&self.ahead), pin!(interim.close())).await?;
+        watch_client(connection, Some(&self.interim_queue), pin!(interim.close())).await?;
         let is_last =
             wants_close || connection.end <= Instant::now() || edge.0.open.tasks.is_closed();
         self.write_head(head.status, &head.headers);
@@ -149,7 +149,7 @@ impl Direct {
             }
             let frame = match ready {
                 Some(frame) => frame,
-                None => attend(connection, Some(&self.ahead), body.frame()).await?,
+                None => watch_client(connection, Some(&self.interim_queue), body.frame()).await?,
             };
             let Some(frame) = frame else { break };
             let part = frame.map_err(io::Error::other)?.into_data().unwrap_or_default();
@@ -175,17 +175,17 @@ impl Direct {
 }
 
 /// Waits for `work`. Meanwhile it sends interim responses, and fails if the client leaves.
-pub fn attend<T>(
+pub fn watch_client<T>(
     Connection { wire, unread, .. }: &mut Connection,
-    ahead: Option<&InterimQueue>,
+    interim_queue: Option<&InterimQueue>,
     mut work: impl Future<Output = T> + Unpin,
 ) -> impl Future<Output = io::Result<T>> {
     poll_fn(move |context| {
         if let Poll::Ready(result) = work.poll_unpin(context) {
             return Poll::Ready(Ok(result));
         }
-        if let Some(ahead) = ahead {
-            let _ = ahead.poll_write(wire, context)?;
+        if let Some(interim_queue) = interim_queue {
+            let _ = interim_queue.poll_write(wire, context)?;
         }
         // A client that has sent its next request is not read further.
         if unread.is_empty() {

@@ -22,7 +22,7 @@ pub struct Event {
     pub path: String,
     /// The status of the answer.
     pub status: u16,
-    /// What `Cache-Status` says.
+    /// The value of `Cache-Status`.
     pub told: CacheStatus,
     /// The age of what was stored, in seconds.
     pub age_s: Option<u64>,
@@ -39,7 +39,7 @@ pub enum Outcome {
     Hit,
     /// Answered from the store, stale.
     Stale,
-    /// Answered from the store after the origin had said that it still holds.
+    /// Answered from the store after the origin confirmed that the response is current.
     Revalidated,
     /// Answered with what another request had fetched.
     Collapsed,
@@ -124,7 +124,7 @@ impl Reporter {
 
     /// Sends an event.
     pub fn report(&self, event: Event) {
-        // It fails where the last listener has just left.
+        // It fails if the last listener has just left.
         let _ = self.events.send(event);
     }
 

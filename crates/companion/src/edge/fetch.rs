@@ -24,8 +24,8 @@ const WAITS_MAX: usize = 3;
 impl Edge {
     /// Answers a GET or HEAD that has no fresh response: with a stale one, by joining a fetch that
     /// is under way, or with a fetch of its own.
-    pub(super) async fn fetch(&self, asked: ClientRequest<'_>) -> Answer {
-        let ClientRequest { method, site, path, headers, .. } = asked;
+    pub(super) async fn fetch(&self, request: ClientRequest<'_>) -> Answer {
+        let ClientRequest { method, site, path, headers, .. } = request;
         let directives = self.directives(&Map(headers));
         let mut is_personal = false;
         for wait in 0..=WAITS_MAX {
@@ -35,18 +35,18 @@ impl Edge {
             if let Some(stored) = &found.stored {
                 match stored.terms.reuse(&directives, now_ms) {
                     Reuse::Fresh | Reuse::Stale => {
-                        return self.serve(stored, asked, None);
+                        return self.serve(stored, request, None);
                     }
                     Reuse::Revalidating => {
                         let stored = Arc::clone(stored);
-                        self.refresh(asked, found);
-                        return self.serve(&stored, asked, Some("stale-while-revalidate"));
+                        self.refresh(request, found);
+                        return self.serve(&stored, request, Some("stale-while-revalidate"));
                     }
                     Reuse::Validate
-                        if stored.is_origin_spared(now_ms)
+                        if stored.is_backing_off(now_ms)
                             && stored.terms.outlives(Fault::Disconnected, now_ms) =>
                     {
-                        return self.serve(stored, asked, Some("origin-failed"));
+                        return self.serve(stored, request, Some("origin-failed"));
                     }
                     Reuse::Validate => {}
                 }
@@ -55,39 +55,43 @@ impl Edge {
                 return self.refuse(StatusCode::GATEWAY_TIMEOUT);
             }
             if method == Method::HEAD && found.stored.is_none() {
-                return self.pass(asked, Upload::default(), why).await;
+                return self.pass(request, Upload::default(), why).await;
             }
             let wants_part = found.stored.is_none()
                 && headers.contains_key(header::RANGE)
                 && !wants_all(headers);
             let private_until_ms = found.private_until_ms;
-            let is_own = wants_part || private_until_ms.is_some();
+            let is_private = wants_part || private_until_ms.is_some();
             is_personal |=
                 found.stored.as_ref().is_some_and(|stored| stored.terms.is_never_fresh());
             let is_alone = wait == WAITS_MAX
-                || is_own
+                || is_private
                 || is_personal
                 || RequestDirectives::of(&Map(headers)).no_store
                 || headers.contains_key(header::AUTHORIZATION);
             let coalesce = if is_alone { Coalesce::Never } else { Coalesce::IfFresh(now_ms) };
-            match self.join_or_start(asked, found, coalesce) {
+            match self.join_or_start(request, found, coalesce) {
                 None => {}
                 Some(Role::Leader(fetch)) => {
                     if is_alone {
-                        self.fetch_alone(&fetch, asked, FetchOptions { is_own, private_until_ms })
-                            .await;
+                        self.fetch_alone(
+                            &fetch,
+                            request,
+                            FetchOptions { is_private, private_until_ms },
+                        )
+                        .await;
                     } else {
-                        self.fetch_shared(&fetch, asked);
+                        self.fetch_shared(&fetch, request);
                     }
-                    return self.answer_leader(&fetch, asked, why).await;
+                    return self.answer_leader(&fetch, request, why).await;
                 }
                 Some(Role::Follower(fetch)) => {
                     let result = fetch.result().await;
                     is_personal = result.is_personal(self.0.clock.now_ms());
                     if !is_personal
-                        && let Some(answered) = self.answer_follower(&fetch, result, asked, why)
+                        && let Some(answer) = self.answer_follower(&fetch, result, request, why)
                     {
-                        return answered;
+                        return answer;
                     }
                 }
             }
@@ -99,11 +103,11 @@ impl Edge {
     /// Joins or starts a fetch; none if the store has changed since this was `found`.
     pub(super) fn join_or_start(
         &self,
-        asked: ClientRequest<'_>,
+        request: ClientRequest<'_>,
         found: Found,
         coalesce: Coalesce,
     ) -> Option<Role> {
-        let ClientRequest { site, path, headers, .. } = asked;
+        let ClientRequest { site, path, headers, .. } = request;
         self.0.fetches.join_or_start(found.key, headers, coalesce, || {
             let current = self.0.store.find(site, path.as_str(), headers, self.0.clock.now_ms());
             current.stored.as_ref().map(Arc::as_ptr) != found.stored.as_ref().map(Arc::as_ptr)
@@ -114,30 +118,34 @@ impl Edge {
     pub(super) fn serve(
         &self,
         stored: &Stored,
-        asked: ClientRequest<'_>,
+        request: ClientRequest<'_>,
         detail: Option<&'static str>,
     ) -> Answer {
         let now_ms = self.0.clock.now_ms();
         let left_s = Some(stored.terms.left_s(now_ms));
-        self.answer_stored(stored, asked, CacheStatus { left_s, detail, ..CacheStatus::default() })
+        self.answer_stored(
+            stored,
+            request,
+            CacheStatus { left_s, detail, ..CacheStatus::default() },
+        )
     }
 
     fn answer_stored(
         &self,
         stored: &Stored,
-        asked: ClientRequest<'_>,
+        request: ClientRequest<'_>,
         cache_status: CacheStatus,
     ) -> Answer {
         let now_ms = self.0.clock.now_ms();
         let response =
-            stored.answer(asked.method, asked.headers, &self.0.name, &cache_status, now_ms);
+            stored.answer(request.method, request.headers, &self.0.name, &cache_status, now_ms);
         Answer { response, cache_status, age_s: Some(stored.terms.age_s(now_ms)) }
     }
 
     /// Revalidates a stored response in the background, unless another request does so already.
-    fn refresh(&self, asked: ClientRequest<'_>, found: Found) {
-        if let Some(Role::Leader(fetch)) = self.join_or_start(asked, found, Coalesce::Always) {
-            self.fetch_shared(&fetch, ClientRequest { interim: None, ..asked });
+    fn refresh(&self, request: ClientRequest<'_>, found: Found) {
+        if let Some(Role::Leader(fetch)) = self.join_or_start(request, found, Coalesce::Always) {
+            self.fetch_shared(&fetch, ClientRequest { interim: None, ..request });
         }
     }
 
@@ -145,20 +153,20 @@ impl Edge {
     pub(super) async fn answer_leader(
         &self,
         fetch: &Fetch,
-        asked: ClientRequest<'_>,
+        request: ClientRequest<'_>,
         why: Forwarded,
     ) -> Answer {
-        let answered = match fetch.result().await {
-            FetchResult::Private(_) => {
-                fetch.take_private().map(|(answer, detail)| self.alone(answer, why, Some(detail)))
-            }
-            result => self.share(fetch, result, asked, why, false),
+        let answer = match fetch.result().await {
+            FetchResult::Private(_) => fetch
+                .take_private()
+                .map(|(answer, detail)| self.pass_response(answer, why, Some(detail))),
+            result => self.share(fetch, result, request, why, false),
         };
-        let Some(mut answered) = answered else {
+        let Some(mut answer) = answer else {
             return self.fail(Failure::Disconnected, why);
         };
-        fetch.complete(answered.response.headers_mut());
-        answered
+        fetch.complete(answer.response.headers_mut());
+        answer
     }
 
     /// The answer for a request that has joined another's fetch; `None` if it cannot use that
@@ -167,23 +175,24 @@ impl Edge {
         &self,
         fetch: &Fetch,
         result: FetchResult,
-        asked: ClientRequest<'_>,
+        request: ClientRequest<'_>,
         why: Forwarded,
     ) -> Option<Answer> {
         let fields = match &result {
-            // The error itself is for one client. The others need not ask to get the same one.
+            // The error's body is private to the leader. Followers get its status without a fetch of their own.
             FetchResult::Private(status) if is_fault(*status) => {
                 return Some(self.fail(Failure::Fault(*status), why));
             }
             FetchResult::Private(_) => return None,
             FetchResult::Stored(stored, _) => &stored.head.headers,
             FetchResult::Streaming(streaming) => &streaming.head.headers,
-            FetchResult::Failed(_) => return self.share(fetch, result, asked, why, true),
+            FetchResult::Failed(_) => return self.share(fetch, result, request, why, true),
         };
         let names = vary::names(&Map(fields));
-        let variant = |request| vary::variant(&Map(request), &names);
-        let is_same = names.is_empty() || variant(asked.headers) == variant(&fetch.asked);
-        if is_same { self.share(fetch, result, asked, why, true) } else { None }
+        let variant = |headers| vary::variant(&Map(headers), &names);
+        let is_same =
+            names.is_empty() || variant(request.headers) == variant(&fetch.request_headers);
+        if is_same { self.share(fetch, result, request, why, true) } else { None }
     }
 
     /// The answer from a shared fetch; `None` if the start of its body is no longer held.
@@ -191,7 +200,7 @@ impl Edge {
         &self,
         fetch: &Fetch,
         result: FetchResult,
-        asked: ClientRequest<'_>,
+        request: ClientRequest<'_>,
         why: Forwarded,
         is_collapsed: bool,
     ) -> Option<Answer> {
@@ -209,7 +218,7 @@ impl Edge {
                     ReuseReason::Disconnected => (None, Some("origin-failed")),
                 };
                 let cache_status = CacheStatus { left_s, status, detail, ..cache_status };
-                return Some(self.answer_stored(&stored, asked, cache_status));
+                return Some(self.answer_stored(&stored, request, cache_status));
             }
             FetchResult::Failed(failure) => return Some(self.fail(failure, why)),
             FetchResult::Private(_) => return None,
@@ -218,24 +227,24 @@ impl Edge {
         let reader = fill.join()?;
         let cache_status = CacheStatus { is_stored: true, ..cache_status };
         let age_s = terms.age_s(self.0.clock.now_ms());
-        let mut answer = head.answer(&self.0.name, &cache_status, Some(age_s));
-        let (request, fields) = (Map(asked.headers), Map(&head.headers));
+        let mut headers = head.answer(&self.0.name, &cache_status, Some(age_s));
+        let (request_fields, fields) = (Map(request.headers), Map(&head.headers));
         let is_ok = head.status == StatusCode::OK;
         let is_range_of_all = |length: &u64| {
             is_ok
-                && conditional::is_same_range(&request, &fields)
-                && range::of(&request, *length) == Part::Bytes(0..*length)
+                && conditional::is_same_range(&request_fields, &fields)
+                && range::of(&request_fields, *length) == Part::Bytes(0..*length)
         };
         let all = reader.size_hint().exact().filter(is_range_of_all).and_then(whole_range);
-        let response = if is_ok && conditional::is_not_modified(&request, &fields) {
-            not_modified(answer)
-        } else if asked.method == Method::HEAD {
-            response(head.status, answer, Body::default())
+        let response = if is_ok && conditional::is_not_modified(&request_fields, &fields) {
+            not_modified(headers)
+        } else if request.method == Method::HEAD {
+            response(head.status, headers, Body::default())
         } else if let Some(all) = all {
-            answer.insert(header::CONTENT_RANGE, all);
-            response(StatusCode::PARTIAL_CONTENT, answer, Body::Shared(reader))
+            headers.insert(header::CONTENT_RANGE, all);
+            response(StatusCode::PARTIAL_CONTENT, headers, Body::Shared(reader))
         } else {
-            response(head.status, answer, Body::Shared(reader))
+            response(head.status, headers, Body::Shared(reader))
         };
         Some(Answer { response, cache_status, age_s: None })
     }

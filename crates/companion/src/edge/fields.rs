@@ -1,4 +1,4 @@
-//! Header fields of the server, as the policy reads them.
+//! Adapters through which the cache policy reads header fields.
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use http_cache::policy::{Fields, passing};
@@ -13,7 +13,7 @@ impl Fields for Map<'_> {
     }
 }
 
-/// The fields of a message, where they stand in the bytes that were read.
+/// The fields of a message, borrowed from the bytes that were read.
 pub struct Lines<'a>(pub &'a [Header<'a>]);
 
 impl Fields for Lines<'_> {
@@ -22,7 +22,7 @@ impl Fields for Lines<'_> {
     }
 }
 
-/// Takes out what speaks of one connection alone.
+/// Removes the hop-by-hop fields.
 pub fn strip_connection(fields: &mut HeaderMap) {
     // Looked up once, and not for each field.
     let connection: Vec<_> =

@@ -1,8 +1,8 @@
 //! A body on its way from the origin, read by as many clients as want it while it comes.
 //!
-//! What has come stays, so that a client that joins late begins at the start. This ends when there is
-//! more of it than is kept. From then on no client can join, and a part goes once all have read it. The
-//! origin is then read only as fast as the slowest client, unless that is too slow for the others.
+//! The received parts stay buffered, so that a client that joins late begins at the start. That ends when the body is
+//! too large to store. From then on no client can join, and a part is dropped once all readers have read it. The origin
+//! is then read only as fast as the slowest client, unless that is too slow for the others.
 
 use std::collections::VecDeque;
 use std::future::poll_fn;
@@ -16,7 +16,7 @@ use bytes::Bytes;
 use http_body::{Body, Frame, SizeHint};
 use tokio::time::{Instant, sleep_until};
 
-/// What is held at most of a body that is not kept, in bytes.
+/// The most bytes that are buffered of a body that is not stored.
 const WINDOW_BYTES: usize = 256 * 1024;
 
 /// The body, as far as it has come.
@@ -25,34 +25,34 @@ pub struct Fill {
     state: Mutex<State>,
     /// What `Content-Length` announced.
     length: Option<u64>,
-    /// What all bodies together hold in memory, this one until its last reader has left.
+    /// The bytes of all bodies in memory. This one counts until its last reader has left.
     all: Arc<AtomicUsize>,
 }
 
 #[derive(Debug, Default)]
 struct State {
     parts: VecDeque<Bytes>,
-    /// Parts that have gone from the front.
-    gone: usize,
+    /// How many parts were dropped from the front.
+    dropped_parts: usize,
     /// The memory that `parts` take, in bytes.
     held: usize,
     /// Set once no one can join any more.
     is_passing: bool,
     end: Option<End>,
-    readers: Vec<Place>,
+    readers: Vec<Cursor>,
     /// The task that fills, waiting for room.
     filling: Option<Waker>,
 }
 
-/// Where a reader is.
+/// A reader's position.
 #[derive(Debug, Default)]
-struct Place {
-    /// The part that it wants next; none once it has left, or was left behind.
+struct Cursor {
+    /// The index of its next part; `None` once it has left, or was evicted as too slow.
     next: Option<usize>,
     waiting: Option<Waker>,
 }
 
-/// A body in one piece. It counts as long as anybody has it, also when the store has it no more.
+/// A complete body. Its bytes count until the last reference is dropped, even after the store has evicted it.
 struct Whole {
     bytes: Vec<u8>,
     all: Arc<AtomicUsize>,
@@ -70,33 +70,33 @@ impl Drop for Whole {
     }
 }
 
-/// How it ended.
+/// How the body ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum End {
-    /// With its last byte.
+    /// All bytes have arrived.
     Whole,
-    /// Before it.
+    /// The body was cut off.
     CutOff,
 }
 
 impl Fill {
-    /// Nothing has come yet. What it holds is counted in `all`.
+    /// An empty body. Its buffered bytes are counted in `all`.
     pub fn new(length: Option<u64>, all: Arc<AtomicUsize>) -> Arc<Self> {
         Arc::new(Self { state: Mutex::default(), length, all })
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
-        // Nothing in here panics half-way.
+        // No panic can leave the state inconsistent.
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// One more reader, from the first byte on; none where that is gone.
+    /// Adds a reader at the first byte; `None` if the start is no longer buffered.
     pub fn join(self: &Arc<Self>) -> Option<Reader> {
         let mut state = self.state();
         if state.is_passing {
             return None;
         }
-        state.readers.push(Place { next: Some(0), waiting: None });
+        state.readers.push(Cursor { next: Some(0), waiting: None });
         let number = state.readers.len() - 1;
         Some(Reader { fill: Arc::clone(self), number, left: self.length })
     }
@@ -111,20 +111,20 @@ impl Fill {
         state.wake();
     }
 
-    /// Waits until there is room for more; false where the body is not kept and no client reads it any
-    /// more. From `late` on, a client that keeps others waiting is left behind.
-    pub async fn has_room(&self, late: Instant) -> bool {
-        let mut late = pin!(sleep_until(late));
+    /// Waits until the buffer has room. Returns false if the body is not stored and no client reads it any more. After
+    /// `deadline`, a client that keeps others waiting is evicted.
+    pub async fn has_room(&self, deadline: Instant) -> bool {
+        let mut deadline = pin!(sleep_until(deadline));
         poll_fn(|context| {
             let mut state = self.state();
             self.drop_read(&mut state);
             while state.is_passing && state.held >= WINDOW_BYTES {
-                let keeps_waiting = state.readers.iter().any(|place| place.waiting.is_some());
-                if !keeps_waiting || late.as_mut().poll(context).is_pending() {
+                let keeps_waiting = state.readers.iter().any(|cursor| cursor.waiting.is_some());
+                if !keeps_waiting || deadline.as_mut().poll(context).is_pending() {
                     state.filling = Some(context.waker().clone());
                     return Poll::Pending;
                 }
-                state.leave_behind();
+                state.evict_slowest();
                 self.drop_read(&mut state);
             }
             Poll::Ready(!state.is_abandoned())
@@ -152,8 +152,7 @@ impl Fill {
         state.wake();
     }
 
-    /// All of it in one piece, with the last part that is yet to be added, where the start is still
-    /// there.
+    /// The whole body in one piece, including a last part that is not pushed yet; `None` if the start is gone.
     pub fn whole(&self, last: &Bytes) -> Option<Bytes> {
         let parts = {
             let state = self.state();
@@ -170,22 +169,22 @@ impl Fill {
         Some(Bytes::from_owner(Whole { bytes, all: Arc::clone(&self.all) }))
     }
 
-    /// Lets go of what every reader has, where nobody can join.
+    /// Drops the parts that every reader has read, if no reader can join any more.
     fn drop_read(&self, state: &mut State) {
         if !state.is_passing {
             return;
         }
-        let next = state.readers.iter().filter_map(|place| place.next).min();
-        while next.is_none_or(|next| state.gone < next)
+        let next = state.readers.iter().filter_map(|cursor| cursor.next).min();
+        while next.is_none_or(|next| state.dropped_parts < next)
             && let Some(part) = state.parts.pop_front()
         {
             state.held -= memory(&part);
             self.all.fetch_sub(memory(&part), Ordering::Relaxed);
-            state.gone += 1;
+            state.dropped_parts += 1;
         }
     }
 
-    /// A reader has got on, or left: there may be room.
+    /// Frees memory after a reader has advanced or left, and wakes the filling task.
     fn make_room(&self, state: &mut State) {
         self.drop_read(state);
         state.filling.take().into_iter().for_each(Waker::wake);
@@ -199,27 +198,27 @@ impl Drop for Fill {
     }
 }
 
-/// What a part takes: more than its bytes, which matters where it has but a few.
+/// The memory of a part. Its overhead matters if the part is small.
 fn memory(part: &Bytes) -> usize {
     part.len() + size_of::<Bytes>()
 }
 
 impl State {
     fn is_abandoned(&self) -> bool {
-        self.is_passing && self.readers.iter().all(|place| place.next.is_none())
+        self.is_passing && self.readers.iter().all(|cursor| cursor.next.is_none())
     }
 
     fn wake(&mut self) {
-        self.readers.iter_mut().filter_map(|place| place.waiting.take()).for_each(Waker::wake);
+        self.readers.iter_mut().filter_map(|cursor| cursor.waiting.take()).for_each(Waker::wake);
     }
 
-    /// Goes on without those who have read the least.
-    fn leave_behind(&mut self) {
-        let last = self.gone;
+    /// Evicts the slowest readers.
+    fn evict_slowest(&mut self) {
+        let last = self.dropped_parts;
         self.readers
             .iter_mut()
-            .filter(|place| place.next == Some(last))
-            .for_each(|place| place.next = None);
+            .filter(|cursor| cursor.next == Some(last))
+            .for_each(|cursor| cursor.next = None);
     }
 }
 
@@ -244,7 +243,7 @@ impl Body for Reader {
         let Some(next) = state.readers[self.number].next else {
             return Poll::Ready(Some(Err("it reads too slowly for the other clients".into())));
         };
-        if let Some(part) = state.parts.get(next - state.gone).cloned() {
+        if let Some(part) = state.parts.get(next - state.dropped_parts).cloned() {
             state.readers[self.number].next = Some(next + 1);
             fill.make_room(&mut state);
             self.left = self.left.map(|left| left.saturating_sub(part.len() as u64));
@@ -255,7 +254,7 @@ impl Body for Reader {
             Some(End::CutOff) => Poll::Ready(Some(Err("the origin’s answer is incomplete".into()))),
             None => {
                 state.readers[self.number].waiting = Some(context.waker().clone());
-                // It may wait for another client.
+                // This reader may be waiting because of a slower one, which the filling task may now evict.
                 state.filling.take().into_iter().for_each(Waker::wake);
                 Poll::Pending
             }
@@ -270,7 +269,7 @@ impl Body for Reader {
 impl Drop for Reader {
     fn drop(&mut self) {
         let mut state = self.fill.state();
-        state.readers[self.number] = Place::default();
+        state.readers[self.number] = Cursor::default();
         self.fill.make_room(&mut state);
     }
 }
@@ -314,17 +313,17 @@ mod tests {
         let fill = Fill::new(None, Arc::default());
         let (mut fast, mut slow) = (fill.join().unwrap(), fill.join().unwrap());
         let read = |reader: &mut Reader| reader.frame().now_or_never().map(Option::unwrap);
-        let late = Instant::now();
+        let deadline = Instant::now();
         let push = || (0..WINDOW_BYTES / PART.len()).for_each(|_| fill.push(PART, false));
         push();
         // Nobody waits yet.
-        assert_eq!(fill.has_room(late).now_or_never(), None);
+        assert_eq!(fill.has_room(deadline).now_or_never(), None);
         while read(&mut fast).is_some() {}
-        assert!(fill.has_room(late).await);
+        assert!(fill.has_room(deadline).await);
         assert!(read(&mut slow).unwrap().is_err());
         // Alone it is as fast as it likes.
         push();
-        assert_eq!(fill.has_room(late).now_or_never(), None);
+        assert_eq!(fill.has_room(deadline).now_or_never(), None);
         assert!(read(&mut fast).unwrap().is_ok());
     }
 }

@@ -133,11 +133,11 @@ impl EdgeFlags {
     }
 }
 
-/// A token (RFC 9110 §5.6.2): what both fields take without quotes.
+/// A token (RFC 9110 §5.6.2), which `Cache-Status` and `Via` both accept without quotes.
 fn name(text: &str) -> Result<String, String> {
-    let is_fit = |byte: u8| byte.is_ascii_alphanumeric() || b"-._".contains(&byte);
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-._".contains(&byte);
     let is_name = text.len() <= 64 && text.starts_with(|first: char| first.is_ascii_alphabetic());
-    if is_name && text.bytes().all(is_fit) {
+    if is_name && text.bytes().all(is_allowed) {
         return Ok(text.to_owned());
     }
     Err("write up to 64 letters, digits, `-`, `.` or `_`, and begin with a letter".to_owned())

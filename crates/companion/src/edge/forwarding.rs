@@ -10,16 +10,16 @@ use std::str::from_utf8;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use http_cache::policy::{Fields, passing};
 
-use crate::proxies::said;
+use crate::proxies::forwarded_entries;
 
 /// The field with the site's host.
 pub const HOST: HeaderName = HeaderName::from_static("x-forwarded-host");
 const PROTO: HeaderName = HeaderName::from_static("x-forwarded-proto");
 const FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
-/// Fields that applications trust as a proxy's word, beside `X-Forwarded` and its kin. A client could
-/// pose as another one through them, and choose what others get.
-const OF_PROXIES: [&str; 8] = [
+/// Fields that applications trust to come from a proxy, in addition to `X-Forwarded-*`. Through them a client could
+/// impersonate another client, or poison the cache.
+const PROXY_FIELDS: [&str; 8] = [
     "forwarded",
     "true-client-ip",
     "x-host",
@@ -31,16 +31,16 @@ const OF_PROXIES: [&str; 8] = [
 ];
 
 /// Fields that the edge must read from every client.
-const OF_CLIENTS: [&str; 8] =
+const CLIENT_FIELDS: [&str; 8] =
     ["authorization", "cache-control", "cdn-loop", "cookie", "expect", "host", "range", "via"];
 
 /// Whether only a proxy may send this field.
-pub fn is_of_proxies(name: &str) -> bool {
-    // CGI and its heirs read both signs as the same.
+pub fn is_proxy_field(name: &str) -> bool {
+    // CGI and its successors treat `_` and `-` as the same.
     if name.contains('_') {
-        return is_of_proxies(&name.replace('_', "-"));
+        return is_proxy_field(&name.replace('_', "-"));
     }
-    name.starts_with("x-forwarded") || OF_PROXIES.contains(&name)
+    name.starts_with("x-forwarded") || PROXY_FIELDS.contains(&name)
 }
 
 /// The further fields that the origin gets from trusted proxies, and from no other client. There are none by default,
@@ -71,7 +71,7 @@ impl Passed {
         }
         let is_of_http = passing::is_for_one_connection(text, &[("connection", b"")])
             || ["accept", "content-", "if-"].iter().any(|start| text.starts_with(start))
-            || OF_CLIENTS.contains(&text);
+            || CLIENT_FIELDS.contains(&text);
         if is_of_http {
             return Err(
                 "the edge handles this header itself: name one that your proxy sets, such as X-Forwarded-Prefix",
@@ -83,7 +83,7 @@ impl Passed {
     /// Whether a request's own field of this name stays away from the origin.
     pub(super) fn replaces(&self, name: &str) -> bool {
         let dashed = |byte| if byte == b'_' { b'-' } else { byte };
-        is_of_proxies(name)
+        is_proxy_field(name)
             || self
                 .0
                 .iter()
@@ -111,20 +111,21 @@ fn passed_field(line: &str) -> Option<(HeaderName, HeaderValue)> {
 /// The site of a request, such as `https://example.org`; none where its host is not valid. A client of
 /// HTTP/1.0 may name no host.
 pub fn site(request: &impl Fields, is_trusted: bool, passed: &Passed) -> Option<String> {
-    let told = |field, parameter| {
-        is_trusted.then(|| said(request, field, parameter).find(|entry| !entry.is_empty()))?
+    let from_proxy = |field, parameter| {
+        is_trusted
+            .then(|| forwarded_entries(request, field, parameter).find(|entry| !entry.is_empty()))?
     };
-    let is_secure = told("x-forwarded-proto", "proto")
+    let is_secure = from_proxy("x-forwarded-proto", "proto")
         .is_some_and(|proto| ["https", "wss"].iter().any(|own| proto.eq_ignore_ascii_case(own)));
-    let host = told("x-forwarded-host", "host")
+    let host = from_proxy("x-forwarded-host", "host")
         .or(from_utf8(request.first("host").unwrap_or_default()).ok())?;
-    let is_fit = |byte: u8| byte.is_ascii_alphanumeric() || b".:-_~%[]".contains(&byte);
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b".:-_~%[]".contains(&byte);
     let mut site = [if is_secure { "https://" } else { "http://" }, host].concat();
     site.make_ascii_lowercase();
     if is_trusted {
         passed.append(request, &mut site);
     }
-    host.bytes().all(is_fit).then_some(site)
+    host.bytes().all(is_allowed).then_some(site)
 }
 
 /// Scheme and host of a site. The host may be empty.
@@ -142,7 +143,7 @@ pub struct Forwarding {
 }
 
 impl Forwarding {
-    /// Replaces all that a request says in the fields of proxies by what the edge knows.
+    /// Replaces the request's proxy fields with those that the edge has verified.
     pub fn declare(
         &mut self,
         request: &mut HeaderMap,

@@ -13,10 +13,10 @@ use super::socket::Socket;
 
 /// The state of that request.
 pub struct Handover {
-    /// Its connection with the first bytes of the response, and its place at the origin.
+    /// Its connection with the first bytes of the response, and its permit for the origin.
     pub sent: Result<(Socket, OwnedSemaphorePermit), Failure>,
     /// When it was sent.
-    pub asked_ms: i64,
+    pub requested_ms: i64,
     /// The number of purges before it was sent.
     pub purges: u64,
 }

@@ -16,16 +16,15 @@ pub const CACHE_STATUS: HeaderName = HeaderName::from_static("cache-status");
 pub struct Head {
     /// Its status.
     pub status: StatusCode,
-    /// Its header fields. `Cache-Status` holds a place for what each answer says of its own, and so
-    /// does `Age`, where there is one.
+    /// Its header fields. `Cache-Status` is a placeholder that each response fills in, and so is `Age` if present.
     pub headers: HeaderMap,
-    /// What the caches before this one said in `Cache-Status`.
-    said_before: Box<str>,
+    /// The members of `Cache-Status` from upstream caches.
+    upstream_status: Box<str>,
 }
 
 impl Head {
-    /// Takes what the origin sent, without what was for this connection; where it is to be stored, also
-    /// without what the origin keeps out of stores.
+    /// Takes the origin's head without its hop-by-hop fields. With `is_stored`, also removes the fields that the origin
+    /// forbids caches to store.
     pub fn new(status: StatusCode, mut headers: HeaderMap, is_stored: bool) -> Self {
         strip_connection(&mut headers);
         if is_stored {
@@ -41,14 +40,14 @@ impl Head {
             let now = httpdate::fmt_http_date(SystemTime::now());
             headers.extend(HeaderValue::try_from(now).map(|now| (header::DATE, now)));
         }
-        let mut said_before = String::new();
-        // A head that is made of an earlier one has an empty place there.
+        let mut upstream_status = String::new();
+        // A head that is built from an earlier one has an empty placeholder there.
         for line in headers.get_all(&CACHE_STATUS).into_iter().filter(|line| !line.is_empty()) {
-            said_before.push_str(line.to_str().unwrap_or_default());
-            said_before.push_str(", ");
+            upstream_status.push_str(line.to_str().unwrap_or_default());
+            upstream_status.push_str(", ");
         }
         headers.insert(CACHE_STATUS, HeaderValue::from_static(""));
-        Self { status, headers, said_before: said_before.into() }
+        Self { status, headers, upstream_status: upstream_status.into() }
     }
 
     /// The fields as lines, but for `Age`. The last one is `Cache-Status`, up to this cache's member.
@@ -59,18 +58,18 @@ impl Head {
                 parts.extend([name.as_str().as_bytes(), b": ", value.as_bytes(), b"\r\n"]);
             }
         }
-        parts.extend([b"cache-status: ", self.said_before.as_bytes()]);
+        parts.extend([b"cache-status: ", self.upstream_status.as_bytes()]);
         parts.concat().into()
     }
 
-    /// The fields of the only answer: these, and what `cache` did for it.
+    /// Converts the head into one response's fields, with this cache's member of `Cache-Status`.
     pub fn into_answer(mut self, cache: &str, cache_status: &CacheStatus) -> HeaderMap {
         self.headers
-            .insert(CACHE_STATUS, cache_status_header(&self.said_before, cache, cache_status));
+            .insert(CACHE_STATUS, cache_status_header(&self.upstream_status, cache, cache_status));
         self.headers
     }
 
-    /// The fields of one answer: these, and what `cache` did for it.
+    /// A copy of the fields for one response, with this cache's member of `Cache-Status`.
     pub fn answer(&self, cache: &str, cache_status: &CacheStatus, age_s: Option<u64>) -> HeaderMap {
         let mut headers = self.clone().into_answer(cache, cache_status);
         if let (Some(age_s), Some(age)) = (age_s, headers.get_mut(header::AGE)) {
@@ -80,16 +79,16 @@ impl Head {
     }
 }
 
-/// The value of `Cache-Status`: what was said before, and this cache's member.
+/// The value of `Cache-Status`: the members of upstream caches, then this cache's.
 pub fn cache_status_header(
-    said_before: &str,
+    upstream_status: &str,
     cache: &str,
     cache_status: &CacheStatus,
 ) -> HeaderValue {
-    let mut value = String::with_capacity(said_before.len() + cache.len() + 64);
-    value.push_str(said_before);
+    let mut value = String::with_capacity(upstream_status.len() + cache.len() + 64);
+    value.push_str(upstream_status);
     value.push_str(cache);
-    // Writing to a string does not fail, and a name that was taken as a flag is fit for a header.
+    // Writing to a string does not fail, and the cache's name was validated as a flag.
     let _ = write!(value, "{cache_status}");
     HeaderValue::from_maybe_shared(bytes::Bytes::from(value))
         .unwrap_or(HeaderValue::from_static("faultline"))

@@ -1,5 +1,5 @@
-//! The way of most requests: a plain GET, which a fresh response answers whole. Its head is written from
-//! text that the store holds, without a map of fields for the request or the answer.
+//! The fast path of most requests: a plain GET that a fresh response answers in full. Its head is written from text
+//! that the store holds, without a map of fields for the request or the response.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use super::stored::Stored;
 use super::{Edge, Outcome};
 
 /// Fields that give a request a body, or may change the shape of its answer.
-const PARTICULAR: [&str; 9] = [
+const GENERAL_PATH_FIELDS: [&str; 9] = [
     "content-length",
     "expect",
     "if-match",
@@ -25,8 +25,8 @@ const PARTICULAR: [&str; 9] = [
 ];
 
 impl Edge {
-    /// The response for a plain hit, whose head is then in `head`. Any other request goes the general
-    /// way, which finds stored responses too, and so do all while a listener wants events.
+    /// The response for a plain hit, whose head is then in `head`. Any other request takes the general path, which
+    /// finds stored responses too. So do all requests while a listener wants events.
     pub(super) fn hit(
         &self,
         request: &Request<'_, '_>,
@@ -37,7 +37,7 @@ impl Edge {
         let is_plain = (request.method, request.version) == (Some("GET"), Some(1))
             && fields.lines("host").count() == 1
             && fields.lines("connection").all(|line| line.eq_ignore_ascii_case(b"keep-alive"))
-            && PARTICULAR.iter().all(|name| fields.first(name).is_none());
+            && GENERAL_PATH_FIELDS.iter().all(|name| fields.first(name).is_none());
         if !is_plain || self.0.reporter.has_listeners() {
             return None;
         }

@@ -1,7 +1,7 @@
-//! Interim responses: what an origin says before its answer, such as 103 with links to load already.
+//! Interim responses: what an origin sends before its final response, such as 103 Early Hints.
 //!
-//! hyper's server can send none. But between two answers it has nothing to write, and asks the wire only
-//! to flush: there they go out, ahead of the answer, which waits until they have.
+//! hyper's server cannot send them. But between two responses it has nothing to write, and only flushes the socket.
+//! They are written during that flush, and the final response waits until they are out.
 
 use std::future::poll_fn;
 use std::io;
@@ -16,16 +16,16 @@ use tokio::io::AsyncWrite;
 use super::fields::Map;
 use crate::accept::Wire;
 
-/// How many bytes of them an answer may have before it. An origin that sends more is no help.
+/// The most bytes of interim responses before one final response. Further ones are dropped.
 const BYTES_MAX: usize = 16 * 1024;
 
-/// What is between the requests of a connection and its wire.
+/// The interim responses of a connection that wait to be written.
 #[derive(Debug, Clone, Default)]
 pub struct InterimQueue(Arc<Shared>);
 
 #[derive(Debug, Default)]
 struct Shared {
-    /// Whether a request is waiting for its answer that may have some: else the wire looks no further.
+    /// Whether a request that may get interim responses is waiting. Otherwise a flush skips the lock.
     is_open: AtomicBool,
     state: Mutex<State>,
 }
@@ -34,7 +34,7 @@ struct Shared {
 struct State {
     /// Which request of the connection it is.
     request: u64,
-    /// What is to be written, and how much was.
+    /// The bytes to write. `written` counts those that are out.
     bytes: Vec<u8>,
     written: usize,
     taken: usize,
@@ -42,24 +42,24 @@ struct State {
     answer: Option<Waker>,
 }
 
-/// What may be sent before one answer.
+/// The sender of one request's interim responses.
 #[derive(Debug, Clone)]
 pub struct Interim {
-    ahead: InterimQueue,
+    interim_queue: InterimQueue,
     request: u64,
 }
 
 impl InterimQueue {
-    /// A request came that waits for the origin.
+    /// Opens the queue for a request that waits for the origin.
     pub fn open(&self) -> Interim {
         let mut state = self.state();
         state.request += 1;
         state.taken = 0;
         self.0.is_open.store(true, Ordering::Relaxed);
-        Interim { ahead: self.clone(), request: state.request }
+        Interim { interim_queue: self.clone(), request: state.request }
     }
 
-    /// Writes what waits to go ahead.
+    /// Writes the queued interim responses.
     pub fn poll_write(&self, wire: &mut Wire, context: &mut Context<'_>) -> Poll<io::Result<()>> {
         if self.0.is_open.load(Ordering::Relaxed) {
             let mut state = self.state();
@@ -84,9 +84,9 @@ impl InterimQueue {
 }
 
 impl Interim {
-    /// Sends an interim response, unless the answer has gone before it.
+    /// Queues an interim response, unless the final response has already begun.
     pub fn send(&self, status: StatusCode, headers: &HeaderMap) {
-        // 100 is hyper's own matter, and 101 is an answer.
+        // hyper handles 100 itself, and 101 is a final response.
         if status.as_u16() < 102 {
             return;
         }
@@ -100,7 +100,7 @@ impl Interim {
             }
         }
         text.extend_from_slice(b"\r\n");
-        let mut state = self.ahead.state();
+        let mut state = self.interim_queue.state();
         if state.request == self.request && state.taken + text.len() <= BYTES_MAX {
             state.taken += text.len();
             state.bytes.append(&mut text);
@@ -108,14 +108,14 @@ impl Interim {
         }
     }
 
-    /// Waits until all that was sent is out: the answer may follow.
+    /// Waits until all queued responses are written, so that the final response can follow.
     pub async fn close(self) {
         poll_fn(|context| {
-            let mut state = self.ahead.state();
+            let mut state = self.interim_queue.state();
             if state.bytes.is_empty() {
-                // What comes later is of no use any more.
+                // Later interim responses are dropped.
                 state.request += 1;
-                self.ahead.0.is_open.store(false, Ordering::Relaxed);
+                self.interim_queue.0.is_open.store(false, Ordering::Relaxed);
                 return Poll::Ready(());
             }
             state.answer = Some(context.waker().clone());

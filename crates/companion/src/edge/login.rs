@@ -16,14 +16,14 @@ use super::upstream::Upstream;
 /// The beginnings of the names of these schemes. `nego` covers `Negotiate` and `Nego2`.
 const SCHEMES: [&[u8]; 3] = [b"kerberos", b"nego", b"ntlm"];
 /// Fields by which a proxy shows itself.
-const OF_PROXY: [&str; 4] = ["forwarded", "via", "x-forwarded-for", "x-real-ip"];
+const PROXY_FIELDS: [&str; 4] = ["forwarded", "via", "x-forwarded-for", "x-real-ip"];
 
-/// The place for the connection to an origin that belongs to one client's connection.
+/// The slot for the origin connection that is pinned to one client's connection.
 #[derive(Debug, Clone, Default)]
-pub struct Pinned(Arc<Mutex<Option<Kept>>>);
+pub struct Pinned(Arc<Mutex<Option<PinnedConnection>>>);
 
 #[derive(Debug)]
-struct Kept {
+struct PinnedConnection {
     upstream: Arc<Upstream>,
     sender: SendRequest<Upload>,
 }
@@ -32,7 +32,7 @@ impl Pinned {
     /// Whether a request logs a connection in, or follows one that did.
     pub fn takes(&self, request: &impl Fields) -> bool {
         request.members("authorization").any(has_scheme)
-            || lock(&self.0).as_ref().is_some_and(|kept| !kept.sender.is_closed())
+            || lock(&self.0).as_ref().is_some_and(|pinned| !pinned.sender.is_closed())
     }
 
     /// The login of a request, if it has one.
@@ -41,8 +41,9 @@ impl Pinned {
             return None;
         }
         let is_proxied =
-            is_trusted_proxy || OF_PROXY.iter().any(|name| request.first(name).is_some());
-        // A refusal can follow a complete handshake too. So a proxy's request gets the connection only to go on with one.
+            is_trusted_proxy || PROXY_FIELDS.iter().any(|name| request.first(name).is_some());
+        // A 401 can follow a complete handshake too. So a proxy's request gets the connection only to continue a
+        // handshake.
         if is_proxied && !request.members("authorization").any(has_scheme) {
             *lock(&self.0) = None;
             return None;
@@ -62,18 +63,18 @@ pub struct Login {
 impl Login {
     /// Whether the pinned connection leads to this origin.
     pub fn is_at(&self, upstream: &Arc<Upstream>) -> bool {
-        lock(&self.pinned.0).as_ref().is_some_and(|kept| Arc::ptr_eq(&kept.upstream, upstream))
+        lock(&self.pinned.0).as_ref().is_some_and(|pinned| Arc::ptr_eq(&pinned.upstream, upstream))
     }
 
     /// Takes the pinned connection. One to another origin is closed.
     pub fn take(&self, upstream: &Arc<Upstream>) -> Option<SendRequest<Upload>> {
-        let kept = lock(&self.pinned.0).take()?;
-        Arc::ptr_eq(&kept.upstream, upstream).then_some(kept.sender)
+        let pinned = lock(&self.pinned.0).take()?;
+        Arc::ptr_eq(&pinned.upstream, upstream).then_some(pinned.sender)
     }
 
     /// Pins a connection for the client's next request.
     pub fn keep(&self, upstream: &Arc<Upstream>, sender: SendRequest<Upload>) {
-        *lock(&self.pinned.0) = Some(Kept { upstream: Arc::clone(upstream), sender });
+        *lock(&self.pinned.0) = Some(PinnedConnection { upstream: Arc::clone(upstream), sender });
     }
 
     /// Whether the connection stays pinned after this answer. For a proxy it does so only if the handshake may

@@ -1,7 +1,7 @@
 //! The edge: a caching reverse proxy. The policy is [`http_cache::policy`]; this is what runs it over
 //! sockets.
 //!
-//! A request goes one of six ways, one file each:
+//! A request takes one of six paths, one file each:
 //!
 //! - `hit`: a stored response answers it at once. Nothing there waits or takes a lock of this
 //!   crate's.
@@ -10,7 +10,7 @@
 //! - `relay`: its address is known to have responses that cannot be stored, so bytes are only copied.
 //! - `pass`: it is for the origin and one client alone, as is every request under a `login`.
 //! - `tunnel`: it opens a WebSocket to the origin.
-//! - `refuse`: the edge answers by itself, since there is nothing else.
+//! - `refuse`: the edge itself responds with an error.
 //!
 //! [`Edge`] is the handle for the rest of the program: purge, listen, ask in process.
 
@@ -110,7 +110,7 @@ struct Inner {
     /// Bytes of all bodies in memory: stored, on their way from the origin, or gone from the store
     /// and still read by a client.
     bodies_bytes: Arc<AtomicUsize>,
-    /// How many those may be for a further body to be kept.
+    /// The limit of those bytes. Above it, a further body is not stored.
     bodies_bytes_max: u64,
     /// Permits for WebSockets. They last long, so they take none from requests.
     tunnels: Arc<Semaphore>,
@@ -133,7 +133,7 @@ pub enum Purge<'a> {
 }
 
 impl Edge {
-    /// An edge in front of `origin`; what it has under way is among `open`.
+    /// An edge in front of `origin`. Its background tasks are tracked in `open`.
     pub fn new(
         flags: &EdgeFlags,
         origin: Address,
@@ -204,7 +204,7 @@ impl Edge {
         count
     }
 
-    /// What happens from now on, request by request.
+    /// Subscribes to an event for each request from now on.
     pub fn listen(&self) -> Events {
         self.0.reporter.listen()
     }
@@ -215,19 +215,19 @@ impl Edge {
         self.0.reporter.metrics().stored_bytes.set(bytes);
     }
 
-    async fn ask_origin(
+    async fn request_origin(
         &self,
-        asked: ClientRequest<'_>,
+        client_request: ClientRequest<'_>,
         body: Upload,
     ) -> Result<Response<Awaited>, Failure> {
         self.0.reporter.metrics().fetches.inc();
         match &self.0.pool {
-            Some(pool) => Box::pin(pool.ask(&self.0.origin, asked, body)).await,
-            None => self.0.origin.ask(asked, body).await,
+            Some(pool) => Box::pin(pool.ask(&self.0.origin, client_request, body)).await,
+            None => self.0.origin.ask(client_request, body).await,
         }
     }
 
-    /// Asks this edge within the program, as a client would over a socket.
+    /// Sends a request to this edge within the process, as a client would over a socket.
     pub async fn ask(&self, request: Request<()>) -> Response<Body> {
         self.answer(
             request.map(|()| Upload::default()),
@@ -263,12 +263,12 @@ impl Edge {
         let upgrade = upgrade.filter(|_| is_websocket(&parts.headers) && !is_for_origin);
         // The origin does not see these, so no answer depends on them.
         strip_connection(&mut parts.headers);
-        let answered = match parts.uri.path_and_query().zip(site.as_deref()) {
-            // Before anything waits: it might wait for itself.
+        let answer = match parts.uri.path_and_query().zip(site.as_deref()) {
+            // Checked first, because a looping request could join its own fetch and wait for ever.
             _ if is_loop => self.fail(Failure::Loop, Forwarded::Bypass),
             Some((path, site)) if path.as_str().starts_with('/') => {
                 forwarding.declare(&mut parts.headers, site, route, &self.0.passed);
-                let asked = ClientRequest {
+                let client_request = ClientRequest {
                     method: &parts.method,
                     site,
                     path,
@@ -278,32 +278,28 @@ impl Edge {
                 };
                 match (parts.method.as_str(), upgrade) {
                     ("CONNECT" | "TRACE", _) => self.refuse(StatusCode::NOT_IMPLEMENTED),
-                    ("GET", Some(client)) => self.tunnel(asked, client).await,
+                    ("GET", Some(client)) => self.tunnel(client_request, client).await,
                     ("GET" | "HEAD", _) if !is_for_origin && login.is_none() => {
-                        let asked = ClientRequest { interim, ..asked };
+                        let client_request = ClientRequest { interim, ..client_request };
                         match handover {
-                            Some(handover) => Box::pin(self.resume(asked, *handover)).await,
-                            None => self.fetch(asked).await,
+                            Some(handover) => {
+                                Box::pin(self.resume(client_request, *handover)).await
+                            }
+                            None => self.fetch(client_request).await,
                         }
                     }
-                    ("GET" | "HEAD", _) => self.pass(asked, body, Forwarded::Bypass).await,
-                    _ => self.pass(asked, body, Forwarded::Method).await,
+                    ("GET" | "HEAD", _) => self.pass(client_request, body, Forwarded::Bypass).await,
+                    _ => self.pass(client_request, body, Forwarded::Method).await,
                 }
             }
             _ => self.refuse(StatusCode::BAD_REQUEST),
         };
-        self.report(start, &parts.method, &parts.uri, answered)
+        self.report(start, &parts.method, &parts.uri, answer)
     }
 
     /// Counts an answer, and sends it to listeners.
-    fn report(
-        &self,
-        start: Instant,
-        method: &Method,
-        uri: &Uri,
-        answered: Answer,
-    ) -> Response<Body> {
-        let Answer { response, cache_status, age_s } = answered;
+    fn report(&self, start: Instant, method: &Method, uri: &Uri, answer: Answer) -> Response<Body> {
+        let Answer { response, cache_status, age_s } = answer;
         let reporter = &self.0.reporter;
         reporter.metrics().answered(Outcome::of(&cache_status));
         if reporter.has_listeners() {
@@ -359,15 +355,14 @@ struct Answer {
     age_s: Option<u64>,
 }
 
-/// Whether a request says for which host it is, and for no other (RFC 9112 §3.2).
+/// Whether a request names exactly one host. HTTP/1.0 may name none (RFC 9112 §3.2).
 fn names_one_host<B>(request: &Request<B>) -> bool {
     let mut hosts = request.headers().get_all(header::HOST).iter();
     let is_named = hosts.next().is_some() || request.version() < Version::HTTP_11;
     is_named && hosts.next().is_none()
 }
 
-/// Whether a read can be answered by the origin alone: it has a body, or sets conditions that speak of
-/// the origin's state (RFC 9111 §4.3.2).
+/// Whether only the origin can answer a read: it has a body, or preconditions on the origin's state (RFC 9111 §4.3.2).
 fn is_for_origin(request: &HeaderMap) -> bool {
     request.iter().any(|(name, value)| {
         name == header::IF_MATCH

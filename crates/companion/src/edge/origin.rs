@@ -1,4 +1,4 @@
-//! The origin: a server that the edge asks.
+//! The client side of the edge: requests to an origin.
 
 use std::error::Error;
 use std::iter::successors;
@@ -24,16 +24,17 @@ use super::{ClientRequest, Map, forwarding, is_websocket, redirect};
 
 /// Loop detection of content delivery networks (RFC 8586).
 const CDN_LOOP: HeaderName = HeaderName::from_static("cdn-loop");
-/// How many edges a request may pass before it counts as going round.
+/// A request that has passed more edges than this counts as a loop.
 const HOPS_MAX: usize = 8;
 
-/// Fields that make another method of POST; of a read they would make what no key tells.
-pub const OF_METHOD: [&str; 3] = ["x-http-method", "x-http-method-override", "x-method-override"];
+/// Fields that override the method of a POST. On a read they would change the response, but are not in the cache key.
+pub const METHOD_OVERRIDES: [&str; 3] =
+    ["x-http-method", "x-http-method-override", "x-method-override"];
 
 /// Why there is no response from the origin.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 pub enum Failure {
-    /// It could not be reached, and so the request neither.
+    /// The origin could not be reached, so the request was not sent.
     #[error("the origin cannot be reached")]
     Unreachable,
     /// It closed the connection, or sent something that is not HTTP.
@@ -54,10 +55,10 @@ pub enum Failure {
     /// The request's body broke off, or breaks the rules of HTTP.
     #[error("the request’s body is malformed or incomplete")]
     Malformed,
-    /// There was no place for the request.
+    /// No permit for the request became free.
     #[error("too many requests to the origin at once: try again later")]
     Busy,
-    /// It answered another request for the same with this error.
+    /// It answered a coalesced request with this error.
     #[error("the origin answered with an error: {0}")]
     Fault(StatusCode),
 }
@@ -132,7 +133,7 @@ pub struct Origin {
 }
 
 impl Origin {
-    /// Asks these servers under the edge's name.
+    /// A client for these servers, which names the edge in `Via` and `CDN-Loop`.
     pub fn new(
         upstreams: Vec<Arc<Upstream>>,
         name: &str,
@@ -145,25 +146,25 @@ impl Origin {
         Self { upstreams, signature: [(CDN_LOOP, own), (header::VIA, via)], patience, keeps_host }
     }
 
-    /// Makes a client's request one of the edge's own.
+    /// Builds the request to the origin from a client's request.
     fn request(
         &self,
         upstream: &Upstream,
-        asked: ClientRequest<'_>,
+        client_request: ClientRequest<'_>,
         body: Upload,
     ) -> Request<Upload> {
-        let is_read = asked.method == Method::GET || asked.method == Method::HEAD;
-        let mut headers = asked.headers.clone();
+        let is_read = client_request.method == Method::GET || client_request.method == Method::HEAD;
+        let mut headers = client_request.headers.clone();
         // The site's host is in the cache key, so the origin must see that one and no other.
-        let kept = self.keeps_host.then(|| asked.headers.get(forwarding::HOST)).flatten();
+        let kept = self.keeps_host.then(|| client_request.headers.get(forwarding::HOST)).flatten();
         headers.insert(header::HOST, kept.unwrap_or(&upstream.host).clone());
-        for name in asked.headers.keys() {
-            if name == header::EXPECT || (is_read && OF_METHOD.contains(&name.as_str())) {
+        for name in client_request.headers.keys() {
+            if name == header::EXPECT || (is_read && METHOD_OVERRIDES.contains(&name.as_str())) {
                 headers.remove(name);
             }
         }
-        // How long the body is says the body: whatever else stood there, the origin would wait for it, or
-        // take the next request for the rest of this one.
+        // The framing comes from the body itself. With a wrong length, the origin would wait for more bytes, or read
+        // the next request as the rest of this one.
         let had_length = headers.remove(header::CONTENT_LENGTH).is_some();
         match body.size_hint().exact() {
             Some(0) if is_read || !had_length => {}
@@ -176,10 +177,10 @@ impl Origin {
             headers.append(name, value.clone());
         }
         let mut request = Request::new(body);
-        *request.method_mut() = asked.method.clone();
-        *request.uri_mut() = asked.path.clone().into();
+        *request.method_mut() = client_request.method.clone();
+        *request.uri_mut() = client_request.path.clone().into();
         *request.headers_mut() = headers;
-        if let Some(interim) = asked.interim.cloned() {
+        if let Some(interim) = client_request.interim.cloned() {
             on_informational(&mut request, move |hint| interim.send(hint.status(), hint.headers()));
         }
         request
@@ -189,25 +190,25 @@ impl Origin {
     ///
     /// # Errors
     ///
-    /// When there is no place for the request, no answer, or none in time.
+    /// If there is no permit for the request, no response, or none in time.
     pub(super) async fn ask(
         &self,
-        asked: ClientRequest<'_>,
+        client_request: ClientRequest<'_>,
         mut body: Upload,
     ) -> Result<Response<Awaited>, Failure> {
-        let may_resend = asked.method.is_idempotent() && body.is_end_stream();
-        let lease = self.upstreams[0].lease(Connect::Kept, asked.login).await?;
-        self.send(lease, asked, &mut body, may_resend).await
+        let may_resend = client_request.method.is_idempotent() && body.is_end_stream();
+        let lease = self.upstreams[0].lease(Connect::Kept, client_request.login).await?;
+        self.send(lease, client_request, &mut body, may_resend).await
     }
 
-    /// The status of a health check. It needs no place: a busy edge is no sick origin.
+    /// The status of a health check. It needs no permit, so that a busy edge does not mark its origin as unhealthy.
     ///
     /// # Errors
     ///
     /// When there is no answer.
     pub async fn check(&self, at: usize, path: &PathAndQuery) -> Result<StatusCode, Failure> {
         let (upstream, headers) = (&self.upstreams[at], &HeaderMap::new());
-        let asked = ClientRequest {
+        let client_request = ClientRequest {
             method: &Method::GET,
             site: "",
             path,
@@ -215,12 +216,12 @@ impl Origin {
             interim: None,
             login: None,
         };
-        let request = self.request(upstream, asked, Upload::default());
+        let request = self.request(upstream, client_request, Upload::default());
         let answer = upstream.connect().await?.send_request(request).await;
         Ok(answer.map_err(|_| Failure::Disconnected)?.status())
     }
 
-    /// Sends a request and waits for the head of the answer, the longer the more there is to send.
+    /// Sends a request and waits for the head of the response. The timeout restarts while the upload makes progress.
     ///
     /// An origin may close an idle connection just when it is reused. The request then gets a new one if it
     /// was not sent yet, or with `may_resend` (RFC 9112 §9.3.1). The other idle ones may be closed as well.
@@ -231,7 +232,7 @@ impl Origin {
     pub(super) async fn send(
         &self,
         mut lease: Lease,
-        asked: ClientRequest<'_>,
+        client_request: ClientRequest<'_>,
         body: &mut Upload,
         may_resend: bool,
     ) -> Result<Response<Awaited>, Failure> {
@@ -241,7 +242,7 @@ impl Origin {
                 Some(sender) => (sender, true),
                 None => (lease.upstream.connect().await?, false),
             };
-            let request = self.request(&lease.upstream, asked, std::mem::take(body));
+            let request = self.request(&lease.upstream, client_request, std::mem::take(body));
             let answer = {
                 let mut answer = pin!(sender.try_send_request(request));
                 loop {
@@ -255,7 +256,7 @@ impl Origin {
             let mut error = match answer {
                 Ok(response) => {
                     lease.sender = Some(sender);
-                    return self.accept(response, asked, lease);
+                    return self.accept(response, client_request, lease);
                 }
                 Err(error) => error,
             };
@@ -265,7 +266,7 @@ impl Origin {
                 (_, error) => {
                     let origin = &lease.upstream.address;
                     tracing::debug!(%error, %origin, "the origin did not answer");
-                    return Err(of_upload(&error).unwrap_or(Failure::Disconnected));
+                    return Err(upload_failure(&error).unwrap_or(Failure::Disconnected));
                 }
             }
         }
@@ -275,16 +276,16 @@ impl Origin {
     fn accept(
         &self,
         mut response: Response<Incoming>,
-        asked: ClientRequest<'_>,
+        client_request: ClientRequest<'_>,
         mut lease: Lease,
     ) -> Result<Response<Awaited>, Failure> {
-        if let Some(login) = asked.login {
+        if let Some(login) = client_request.login {
             lease.is_reusable &= login.outlasts(response.status(), &Map(response.headers()));
         }
         let is_switch = response.status().is_informational();
         let headers = response.headers_mut();
         if !is_plain(headers)
-            || (is_switch && !(is_websocket(asked.headers) && is_websocket(headers)))
+            || (is_switch && !(is_websocket(client_request.headers) && is_websocket(headers)))
         {
             return Err(Failure::Disconnected);
         }
@@ -293,7 +294,7 @@ impl Origin {
         if headers.contains_key(header::TRANSFER_ENCODING) {
             headers.remove(header::CONTENT_LENGTH);
         }
-        let site @ (_, host) = forwarding::split(asked.site);
+        let site @ (_, host) = forwarding::split(client_request.site);
         if !host.is_empty() {
             let Address { scheme, authority } = &lease.upstream.address;
             redirect::rewrite(headers, (scheme.as_str(), authority.as_str()), site);
@@ -331,16 +332,16 @@ fn is_host_and_port(authority: &Authority) -> bool {
         && (authority.port().is_some() || authority.as_str().trim_end_matches(':') == host)
 }
 
-/// Whether a body comes as it is, at most in chunks. What is coded otherwise would reach clients as if it
-/// were not, and nobody could tell where it ends.
+/// Whether a body has no transfer coding other than chunked. Any other coding would reach clients undeclared, and the
+/// end of the body would be unknown.
 fn is_plain(answer: &HeaderMap) -> bool {
     let mut codings = answer.get_all(header::TRANSFER_ENCODING).iter();
     codings.next().is_none_or(|coding| coding.as_bytes().eq_ignore_ascii_case(b"chunked"))
         && codings.next().is_none()
 }
 
-/// What was wrong with a request's body, where a request failed because of it.
-fn of_upload(error: &(dyn Error + 'static)) -> Option<Failure> {
+/// The failure of the request's body, if that caused the error.
+fn upload_failure(error: &(dyn Error + 'static)) -> Option<Failure> {
     successors(Some(error), |&error| error.source())
         .find_map(|error| error.downcast_ref::<Failure>().copied())
 }

@@ -1,5 +1,4 @@
-//! Requests that are for the origin alone: those that change something, and reads that no store can
-//! judge.
+//! Requests that bypass the cache: unsafe methods, and reads that only the origin can answer.
 
 use axum::http::{Response, StatusCode, header};
 use http_cache::policy::{self, CacheStatus, Forwarded, invalidation};
@@ -17,37 +16,38 @@ impl Edge {
     /// Asks the origin for one client.
     pub(super) async fn pass(
         &self,
-        asked: ClientRequest<'_>,
+        request: ClientRequest<'_>,
         body: Upload,
         why: Forwarded,
     ) -> Answer {
         if body.size_hint().lower() > self.0.upload_bytes_max {
             return self.refuse(StatusCode::PAYLOAD_TOO_LARGE);
         }
-        let answer = if invalidation::is_safe(asked.method.as_str()) {
-            self.ask_origin(asked, body).await
+        let answer = if invalidation::is_safe(request.method.as_str()) {
+            self.request_origin(request, body).await
         } else {
-            self.change(asked, body).await
+            self.forward_unsafe(request, body).await
         };
         match answer {
-            Ok(answer) => self.alone(answer, why, asked.login.map(|_| "connection-login")),
+            Ok(answer) => {
+                self.pass_response(answer, why, request.login.map(|_| "connection-login"))
+            }
             Err(failure) => self.fail(failure, why),
         }
     }
 
-    /// Asks the origin for a change. What it makes invalid is taken out of the store before the
-    /// client gets the response, and also where the client has left, or where the outcome is
-    /// unknown.
-    async fn change(
+    /// Forwards an unsafe request, and invalidates the affected responses before the client gets its own. It also
+    /// invalidates them if the client has left, or if the outcome is unknown.
+    async fn forward_unsafe(
         &self,
-        asked: ClientRequest<'_>,
+        request: ClientRequest<'_>,
         body: Upload,
     ) -> Result<Response<Awaited>, Failure> {
-        let (edge, method, site) = (self.clone(), asked.method.clone(), asked.site.to_owned());
-        let (path, mut headers) = (asked.path.clone(), asked.headers.clone());
-        let login = asked.login.cloned();
-        let change = self.go_on(async move {
-            let asked = ClientRequest {
+        let (edge, method, site) = (self.clone(), request.method.clone(), request.site.to_owned());
+        let (path, mut headers) = (request.path.clone(), request.headers.clone());
+        let login = request.login.cloned();
+        let change = self.spawn_background(async move {
+            let request = ClientRequest {
                 method: &method,
                 site: &site,
                 path: &path,
@@ -55,7 +55,7 @@ impl Edge {
                 interim: None,
                 login: login.as_ref(),
             };
-            let answer = edge.ask_origin(asked, body).await;
+            let answer = edge.request_origin(request, body).await;
             // The answer may name what was changed by the origin's host, or by the site's.
             headers.append(header::HOST, edge.0.origin.upstreams[0].host.clone());
             if let Some(host) = headers.get(forwarding::HOST).cloned() {
@@ -64,10 +64,10 @@ impl Edge {
             match &answer {
                 Ok(answer) => {
                     let (method, path) = (method.as_str(), path.as_str());
-                    let request = policy::Request { method, path, fields: &Map(&headers) };
+                    let sent = policy::Request { method, path, fields: &Map(&headers) };
                     let (status, fields) = (answer.status().as_u16(), &Map(answer.headers()));
                     let answer = policy::Response { status, fields };
-                    for target in invalidation::targets(&request, &answer) {
+                    for target in invalidation::targets(&sent, &answer) {
                         edge.purge(Purge::Address(&target));
                     }
                 }
@@ -79,8 +79,8 @@ impl Edge {
         change.await.ok().flatten().unwrap_or(Err(Failure::Disconnected))
     }
 
-    /// Hands one client what the origin sends it.
-    pub(super) fn alone(
+    /// Passes the origin's response on to one client.
+    pub(super) fn pass_response(
         &self,
         answer: Response<Awaited>,
         why: Forwarded,

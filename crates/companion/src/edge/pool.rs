@@ -20,7 +20,7 @@ use super::upload::Upload;
 use super::upstream::Connect;
 
 /// How long an origin has for a health check, where checks are more frequent than that.
-const CHECK_PATIENCE: Duration = Duration::from_secs(2);
+const CHECK_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Several origins, and how requests are shared among them.
 #[derive(Debug)]
@@ -131,16 +131,16 @@ impl Pool {
     pub(super) async fn ask(
         self: &Arc<Self>,
         origin: &Origin,
-        asked: ClientRequest<'_>,
+        request: ClientRequest<'_>,
         mut body: Upload,
     ) -> Result<Response<Awaited>, Failure> {
         // A body is streamed and not kept, so it cannot be sent twice.
-        let can_repeat = asked.method.is_idempotent() && body.is_end_stream();
-        // A change stays: the frozen origin might wake up and carry it out after a later one.
-        let can_move = can_repeat && asked.method.is_safe();
-        let (client, mut tries, mut lost) = (client(asked.headers), Tries::default(), None);
+        let can_repeat = request.method.is_idempotent() && body.is_end_stream();
+        // An unsafe request is not moved: the frozen origin might wake up and execute it after a later one.
+        let can_move = can_repeat && request.method.is_safe();
+        let (client, mut tries, mut lost) = (client_ip(request.headers), Tries::default(), None);
         let mut failed = Vec::new();
-        let mut pinned = asked.login.and_then(|login| self.pinned(origin, login));
+        let mut pinned = request.login.and_then(|login| self.pinned(origin, login));
         while let Some(counted) = pinned.take().or_else(|| self.choose(origin, &client, &tries)) {
             let is_last = tries.may_have_arrived();
             // The last try must not fail on an idle connection that the origin has closed.
@@ -148,12 +148,12 @@ impl Pool {
             let answer = async {
                 let lease = tokio::select! {
                     biased;
-                    lease = origin.upstreams[counted.at].lease(connect, asked.login) => lease?,
+                    lease = origin.upstreams[counted.at].lease(connect, request.login) => lease?,
                     () = counted.replaceable(&failed) => return Ok(None),
                 };
                 let mut response = tokio::select! {
                     biased;
-                    response = origin.send(lease, asked, &mut body, false) => response?,
+                    response = origin.send(lease, request, &mut body, false) => response?,
                     () = counted.replaceable(&failed), if can_move => return Ok(None),
                 };
                 if can_repeat && !is_last {
@@ -191,7 +191,7 @@ impl Pool {
             ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
             loop {
                 ticks.tick().await;
-                let result = timeout(self.check_every.max(CHECK_PATIENCE), self.check(origin, at));
+                let result = timeout(self.check_every.max(CHECK_TIMEOUT), self.check(origin, at));
                 self.checked(at, result.await.unwrap_or(Err(Failure::Late)));
             }
         };
@@ -217,7 +217,7 @@ impl Pool {
 }
 
 /// The bytes of the client's IP address, from the field that the edge itself has written.
-fn client(request: &HeaderMap) -> Vec<u8> {
+fn client_ip(request: &HeaderMap) -> Vec<u8> {
     let first = || request.get("x-forwarded-for")?.to_str().ok()?.split(',').next()?.parse().ok();
     match first().as_ref().map(IpAddr::to_canonical) {
         Some(IpAddr::V4(address)) => address.octets().into(),

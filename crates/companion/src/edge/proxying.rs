@@ -21,7 +21,7 @@ pub struct Proxying {
 }
 
 impl Proxying {
-    /// What the library's own settings say of it.
+    /// The options that follow from the library's own settings.
     pub fn new(trusts_peers: bool, limits: &Limits) -> Self {
         Self {
             proxies: Proxies(vec![Trust::Peer(trusts_peers)]),

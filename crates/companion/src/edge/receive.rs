@@ -25,28 +25,27 @@ use super::stored::{Stored, wants_all, whole_range};
 use super::upload::Upload;
 use super::{Answer, ClientRequest, Edge, relay};
 
-/// How long the origin is left alone after it failed, where a stale response serves meanwhile.
-const SPARING_MS: i64 = 1_000;
-/// How many bytes a second a body passes at least that is not kept: who reads it more slowly than that
-/// does not hold up the others.
-const PACE_BYTES: u64 = 100_000;
-/// For how long an address whose response was for one client is fetched for each by itself.
-/// A response that can be stored ends this at once.
+/// How long the edge does not contact the origin after a failure, if a stale response can be served meanwhile.
+const BACKOFF_MS: i64 = 1_000;
+/// The least rate of a body that is not stored, in bytes per second. A slower client does not hold up the others.
+const MIN_BYTES_PER_SECOND: u64 = 100_000;
+/// How long requests for an address are not coalesced after a private response (hit-for-miss). A response that can be
+/// stored ends this at once.
 const PRIVATE_MS: i64 = 120_000;
 /// The least extension of that time that is worth a write to the store.
 const PRIVATE_STEP_MS: i64 = 1_000;
-/// From which difference on a clock is behind: `Date` has only whole seconds.
+/// The least skew at which the origin's clock counts as behind. `Date` has only whole seconds.
 const SKEW_MS: i64 = 2_000;
 
-/// What a client says of what it has itself: the store wants the whole, and judges these then.
-const OF_CLIENT: [HeaderName; 4] =
+/// A client's conditions and range. The edge fetches the whole response, and evaluates these itself.
+const CONDITIONAL_FIELDS: [HeaderName; 4] =
     [header::IF_MODIFIED_SINCE, header::IF_NONE_MATCH, header::IF_RANGE, header::RANGE];
 
 /// What to fetch.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct FetchOptions {
     /// Whether it is for one client, whose own range and conditions go along.
-    pub is_own: bool,
+    pub is_private: bool,
     /// Until when the store marks the address as private, if it does.
     pub private_until_ms: Option<i64>,
 }
@@ -56,13 +55,14 @@ type Storable = (Arc<Streaming>, Awaited);
 
 impl Edge {
     /// Starts a fetch in a task of its own, so that it does not end with the client that caused it.
-    pub(super) fn fetch_shared(&self, fetch: &Arc<Fetch>, asked: ClientRequest<'_>) {
-        let closing = Closing { edge: self.clone(), fetch: Arc::clone(fetch) };
-        let (path, interim) = (asked.path.clone(), asked.interim.cloned());
-        self.go_on(async move {
-            let Closing { edge, fetch } = &closing;
-            let (site, headers, interim) = (fetch.key.site(), &fetch.asked, interim.as_ref());
-            let asked = ClientRequest {
+    pub(super) fn fetch_shared(&self, fetch: &Arc<Fetch>, request: ClientRequest<'_>) {
+        let guard = FetchGuard { edge: self.clone(), fetch: Arc::clone(fetch) };
+        let (path, interim) = (request.path.clone(), request.interim.cloned());
+        self.spawn_background(async move {
+            let FetchGuard { edge, fetch } = &guard;
+            let (site, headers, interim) =
+                (fetch.key.site(), &fetch.request_headers, interim.as_ref());
+            let request = ClientRequest {
                 method: &Method::GET,
                 site,
                 path: &path,
@@ -70,8 +70,8 @@ impl Edge {
                 interim,
                 login: None,
             };
-            if let Some(storable) = edge.go(fetch, asked, FetchOptions::default()).await {
-                closing.fill(storable).await;
+            if let Some(storable) = edge.run_fetch(fetch, request, FetchOptions::default()).await {
+                guard.fill(storable).await;
             }
         });
     }
@@ -81,46 +81,46 @@ impl Edge {
     pub(super) async fn fetch_alone(
         &self,
         fetch: &Arc<Fetch>,
-        asked: ClientRequest<'_>,
-        wanted: FetchOptions,
+        request: ClientRequest<'_>,
+        options: FetchOptions,
     ) {
-        let closing = Closing { edge: self.clone(), fetch: Arc::clone(fetch) };
+        let guard = FetchGuard { edge: self.clone(), fetch: Arc::clone(fetch) };
         if let Some(storable) =
-            self.go(fetch, ClientRequest { method: &Method::GET, ..asked }, wanted).await
+            self.run_fetch(fetch, ClientRequest { method: &Method::GET, ..request }, options).await
         {
-            self.go_on(closing.fill(storable));
+            self.spawn_background(guard.fill(storable));
         }
     }
 
     /// Finishes a request that the relay has sent.
-    pub(super) async fn resume(&self, asked: ClientRequest<'_>, handover: Handover) -> Answer {
-        let Handover { sent, asked_ms, purges } = handover;
+    pub(super) async fn resume(&self, request: ClientRequest<'_>, handover: Handover) -> Answer {
+        let Handover { sent, requested_ms, purges } = handover;
         let (store, origin, now_ms) = (&self.0.store, &self.0.origin, self.0.clock.now_ms());
-        let found = store.find(asked.site, asked.path.as_str(), asked.headers, now_ms);
+        let found = store.find(request.site, request.path.as_str(), request.headers, now_ms);
         // A handover costs a connection, so the next requests take the general path for a moment.
         let private_until_ms = found.private_until_ms.map(|_| now_ms + PRIVATE_MS);
         if let Some(until_ms) = private_until_ms {
             store.insert_private(found.key.clone(), until_ms, false);
         }
-        let fetch = self.0.fetches.start_late(found.key, asked.headers.clone(), purges);
-        let closing = Closing { edge: self.clone(), fetch: Arc::clone(&fetch) };
+        let fetch = self.0.fetches.start_late(found.key, request.headers.clone(), purges);
+        let guard = FetchGuard { edge: self.clone(), fetch: Arc::clone(&fetch) };
         let answer = async {
-            let (socket, place) = sent?;
-            let lease = origin.upstreams[0].adopt(socket, place).await?;
-            origin.send(lease, asked, &mut Upload::default(), true).await
+            let (socket, permit) = sent?;
+            let lease = origin.upstreams[0].adopt(socket, permit).await?;
+            origin.send(lease, request, &mut Upload::default(), true).await
         };
-        let wanted = FetchOptions { is_own: true, private_until_ms };
-        match answer.await.map(|answer| self.receive(&fetch, answer, wanted, asked_ms)) {
-            Ok(Some(storable)) => drop(self.go_on(closing.fill(storable))),
+        let options = FetchOptions { is_private: true, private_until_ms };
+        match answer.await.map(|answer| self.receive(&fetch, answer, options, requested_ms)) {
+            Ok(Some(storable)) => drop(self.spawn_background(guard.fill(storable))),
             Ok(None) => {}
             Err(failure) => fetch.finish(FetchResult::Failed(failure)),
         }
-        self.answer_leader(&fetch, asked, Forwarded::UriMiss).await
+        self.answer_leader(&fetch, request, Forwarded::UriMiss).await
     }
 
     /// Runs work that outlives the client that caused it. It is cancelled a while after shutdown
     /// begins, and then has no result.
-    pub(super) fn go_on<T: Send + 'static>(
+    pub(super) fn spawn_background<T: Send + 'static>(
         &self,
         work: impl Future<Output = T> + Send + 'static,
     ) -> JoinHandle<Option<T>> {
@@ -128,50 +128,54 @@ impl Edge {
         self.0.open.tasks.spawn(async move {
             tokio::select! {
                 result = work => Some(result),
-                () = edge.overdue() => None,
+                () = edge.drain_deadline() => None,
             }
         })
     }
 
     /// Completes when the program stops and running answers have had their time.
-    async fn overdue(&self) {
+    async fn drain_deadline(&self) {
         self.0.open.stop.cancelled().await;
         sleep(self.0.limits.drain_timeout).await;
     }
 
     /// Asks the origin, and sets the result of the fetch.
-    async fn go(
+    async fn run_fetch(
         &self,
         fetch: &Arc<Fetch>,
-        asked: ClientRequest<'_>,
-        wanted: FetchOptions,
+        request: ClientRequest<'_>,
+        options: FetchOptions,
     ) -> Option<Storable> {
-        let mut asked_ms = self.0.clock.now_ms();
-        let (mut headers, mut old) = (Cow::Borrowed(asked.headers), None);
-        if !wanted.is_own {
-            // A range of all goes along: a video that is too large to store needs the origin's 206.
-            let stays = |name| name == header::RANGE && wants_all(asked.headers);
-            for name in OF_CLIENT.iter().filter(|name| !stays(*name)) {
+        let mut requested_ms = self.0.clock.now_ms();
+        let (mut headers, mut old) = (Cow::Borrowed(request.headers), None);
+        if !options.is_private {
+            // A range that covers the whole body is forwarded: a video that is too large to store needs the origin's
+            // 206.
+            let stays = |name| name == header::RANGE && wants_all(request.headers);
+            for name in CONDITIONAL_FIELDS.iter().filter(|name| !stays(*name)) {
                 headers.to_mut().remove(name);
             }
-            // What is stored may be found to hold still. It is looked up only now that a purge would
-            // overtake this fetch: else it might put back what was purged.
-            old =
-                self.0.store.find(asked.site, asked.path.as_str(), asked.headers, asked_ms).stored;
+            // The stored response may be revalidated. It is looked up only now, when a purge would invalidate this
+            // fetch. Otherwise the fetch could restore a purged response.
+            old = self
+                .0
+                .store
+                .find(request.site, request.path.as_str(), request.headers, requested_ms)
+                .stored;
         }
         let mut conditional = old.as_ref().and_then(|old| with_conditions(&headers, old));
         let answer = loop {
             let headers = conditional.as_ref().unwrap_or(&headers);
             let answer =
-                self.ask_origin(ClientRequest { headers, ..asked }, Upload::default()).await;
+                self.request_origin(ClientRequest { headers, ..request }, Upload::default()).await;
             match (conditional.take().and(old.as_ref()), &answer) {
                 (Some(old), Ok(response)) if response.status() == StatusCode::NOT_MODIFIED => {
                     if validation::confirms(&Map(&old.head.headers), &Map(response.headers())) {
-                        self.renew(fetch, old, response.headers(), asked_ms);
+                        self.renew(fetch, old, response.headers(), requested_ms);
                         return None;
                     }
-                    // It spoke of another response than ours: so once more, for the whole.
-                    asked_ms = self.0.clock.now_ms();
+                    // The 304 is for another response than the stored one, so fetch again without conditions.
+                    requested_ms = self.0.clock.now_ms();
                 }
                 _ => break answer,
             }
@@ -185,7 +189,7 @@ impl Edge {
                     ReuseReason::StaleIfError(response.status().as_u16()),
                 ));
             }
-            (Ok(response), _) => return self.receive(fetch, response, wanted, asked_ms),
+            (Ok(response), _) => return self.receive(fetch, response, options, requested_ms),
             (
                 Err(Failure::Unreachable | Failure::Disconnected | Failure::Late | Failure::Busy),
                 Some(old),
@@ -197,20 +201,26 @@ impl Edge {
         None
     }
 
-    /// Whether a stored response serves though the origin failed. If so the origin gets a pause.
+    /// Whether a stale response may be served although the origin failed. If so, the edge backs off from the origin.
     fn outlives(&self, old: &Stored, fault: Fault) -> bool {
         let now_ms = self.0.clock.now_ms();
         let outlives = old.terms.outlives(fault, now_ms);
         if outlives {
-            old.spare_origin(now_ms + SPARING_MS);
+            old.back_off(now_ms + BACKOFF_MS);
         }
         outlives
     }
 
     /// Stores a response again that the origin has confirmed (RFC 9111 §4.3.4).
-    fn renew(&self, fetch: &Arc<Fetch>, old: &Arc<Stored>, confirmed: &HeaderMap, asked_ms: i64) {
+    fn renew(
+        &self,
+        fetch: &Arc<Fetch>,
+        old: &Arc<Stored>,
+        confirmed: &HeaderMap,
+        requested_ms: i64,
+    ) {
         let mut headers = old.head.headers.clone();
-        // Both spoke of the moment in which it came first.
+        // Both describe the moment at which the response first arrived.
         headers.remove(header::AGE);
         headers.remove(header::DATE);
         let fields = Map(confirmed);
@@ -221,13 +231,13 @@ impl Edge {
             }
         }
         let status = old.head.status;
-        let kept = self.judge(fetch, status, &headers, asked_ms);
+        let kept = self.check_storable(fetch, status, &headers, requested_ms);
         let terms = kept.unwrap_or(old.terms);
         fetch.withhold(&headers);
         let head = Head::new(status, headers, true);
         let stored = Arc::new(Stored::new(head, terms, old.body.clone()));
         self.keep(fetch, || match kept {
-            Ok(_) => self.0.store.insert(&fetch.key, &fetch.asked, Arc::clone(&stored)),
+            Ok(_) => self.0.store.insert(&fetch.key, &fetch.request_headers, Arc::clone(&stored)),
             Err(refusal) if refusal.is_of_request() => {}
             Err(_) => _ = self.0.store.remove(fetch.key.path()),
         });
@@ -238,30 +248,30 @@ impl Edge {
         fetch.finish(FetchResult::Stored(stored, how));
     }
 
-    /// Changes the store, unless the fetch was overtaken.
+    /// Changes the store, unless a purge has invalidated the fetch.
     fn keep(&self, fetch: &Fetch, keep: impl FnOnce()) {
         self.0.fetches.keep(fetch, keep);
         self.count_bytes();
     }
 
-    fn judge(
+    fn check_storable(
         &self,
         fetch: &Fetch,
         status: StatusCode,
         headers: &HeaderMap,
-        asked_ms: i64,
+        requested_ms: i64,
     ) -> Result<Terms, Refusal> {
-        let asked = policy::Request {
+        let request = policy::Request {
             method: Method::GET.as_str(),
             path: fetch.key.path(),
-            fields: &Map(&fetch.asked),
+            fields: &Map(&fetch.request_headers),
         };
         let answer = policy::Response { status: status.as_u16(), fields: &Map(headers) };
-        let exchange = self.0.clock.exchange(asked_ms);
-        let keep = |exchange| policy::keep(&self.0.rules, &asked, &answer, exchange);
+        let exchange = self.0.clock.exchange(requested_ms);
+        let keep = |exchange| policy::keep(&self.0.rules, &request, &answer, exchange);
         let is_fresh = |terms: Terms| terms.is_fresh(exchange.answered_ms);
         let kept = keep(exchange);
-        // It is stale when it comes, and would be fresh if this clock said what `Date` says.
+        // The response is stale on arrival, but would be fresh if this clock agreed with `Date`.
         if kept.map_or_else(|why| why == Refusal::Useless, |terms| !is_fresh(terms))
             && let Some(calendar_ms) = date_ms(headers)
             && exchange.calendar_ms - calendar_ms >= SKEW_MS
@@ -283,23 +293,23 @@ impl Edge {
         &self,
         fetch: &Arc<Fetch>,
         answer: Response<Awaited>,
-        wanted: FetchOptions,
-        asked_ms: i64,
+        options: FetchOptions,
+        requested_ms: i64,
     ) -> Option<Storable> {
         let length = answer.body().size_hint().exact();
         // After `If-Range`, a part may lack fields that the whole has (RFC 9110 §15.3.7).
         let is_all = answer.status() == StatusCode::PARTIAL_CONTENT
-            && !fetch.asked.contains_key(header::IF_RANGE)
+            && !fetch.request_headers.contains_key(header::IF_RANGE)
             && length
                 .and_then(whole_range)
                 .is_some_and(|all| answer.headers().get(header::CONTENT_RANGE) == Some(&all));
         let status = if is_all { StatusCode::OK } else { answer.status() };
-        let kept = self.judge(fetch, status, answer.headers(), asked_ms);
-        let is_fit = length.is_none_or(|length| length <= self.0.object_bytes_max);
-        // A body that ends with the connection may have been cut off: nobody can tell.
+        let kept = self.check_storable(fetch, status, answer.headers(), requested_ms);
+        let fits = length.is_none_or(|length| length <= self.0.object_bytes_max);
+        // A body that ends with the connection may have been cut off without any sign.
         let has_end = length.is_some() || answer.headers().contains_key(header::TRANSFER_ENCODING);
         let why = match kept {
-            Ok(terms) if is_fit && has_end => {
+            Ok(terms) if fits && has_end => {
                 let (mut parts, body) = answer.into_parts();
                 if is_all {
                     parts.headers.remove(header::CONTENT_RANGE);
@@ -317,10 +327,10 @@ impl Edge {
         };
         let is_of_request = kept.is_err_and(Refusal::is_of_request);
         if !is_of_request && !is_fault(answer.status()) {
-            // It outlasts the next answer, or long polls would wait for each other.
+            // The mark outlasts the next response. Otherwise long polls would wait for each other.
             let now_ms = self.0.clock.now_ms();
-            let until_ms = now_ms + PRIVATE_MS + (now_ms - asked_ms);
-            if wanted.private_until_ms.is_none_or(|old_ms| until_ms - old_ms >= PRIVATE_STEP_MS) {
+            let until_ms = now_ms + PRIVATE_MS + (now_ms - requested_ms);
+            if options.private_until_ms.is_none_or(|old_ms| until_ms - old_ms >= PRIVATE_STEP_MS) {
                 let is_relayed = kept.is_err_and(|refusal| refusal.word() == why)
                     && relay::body_length(status.as_u16(), &Map(answer.headers())).is_some();
                 self.keep(fetch, || {
@@ -340,7 +350,7 @@ impl Edge {
         let store = |last: &Bytes| {
             if let Some(whole) = fill.whole(last) {
                 let stored = Arc::new(Stored::new(head.clone(), *terms, whole));
-                let insert = || self.0.store.insert(&fetch.key, &fetch.asked, stored);
+                let insert = || self.0.store.insert(&fetch.key, &fetch.request_headers, stored);
                 self.keep(fetch, insert);
             }
         };
@@ -355,7 +365,7 @@ impl Edge {
             if !is_kept {
                 self.0.fetches.stop_sharing(fetch);
             }
-            // Stored before a client can know that it has all: its next request is a hit.
+            // Stored before a client can see the end of the body, so that its next request is a hit.
             let is_last = body.is_end_stream();
             if is_last && is_kept {
                 store(&part);
@@ -364,8 +374,8 @@ impl Edge {
             if is_last {
                 return fill.end(End::Whole);
             }
-            let late = start + Duration::from_secs(filling.length / PACE_BYTES);
-            if !fill.has_room(late).await {
+            let deadline = start + Duration::from_secs(filling.length / MIN_BYTES_PER_SECOND);
+            if !fill.has_room(deadline).await {
                 return;
             }
         }
@@ -374,13 +384,13 @@ impl Edge {
     }
 }
 
-/// Ends a fetch, whatever became of it.
-struct Closing {
+/// Closes a fetch when it is dropped, however the fetch ended.
+struct FetchGuard {
     edge: Edge,
     fetch: Arc<Fetch>,
 }
 
-impl Closing {
+impl FetchGuard {
     /// Reads the body for as long as the store or a client wants it.
     async fn fill(self, (streaming, mut body): Storable) {
         let Self { edge, fetch } = &self;
@@ -402,13 +412,13 @@ impl Closing {
     }
 }
 
-impl Drop for Closing {
+impl Drop for FetchGuard {
     fn drop(&mut self) {
         self.edge.0.fetches.close(&self.fetch);
     }
 }
 
-/// A body on its way, cut off for its readers unless it has ended.
+/// A body that is arriving. If this is dropped before the end, its readers see it cut off.
 struct Filling<'a> {
     edge: &'a Edge,
     fill: &'a Fill,
@@ -419,7 +429,7 @@ struct Filling<'a> {
 }
 
 impl Filling<'_> {
-    /// Whether so many bytes more can be kept.
+    /// Counts more bytes, and returns whether the body can still be stored.
     fn has_room(&mut self, more: usize) -> bool {
         self.length += more as u64;
         let all = self.edge.0.bodies_bytes.load(Ordering::Relaxed) + more;
@@ -435,7 +445,7 @@ impl Drop for Filling<'_> {
     }
 }
 
-/// What `Date` says, in milliseconds since the epoch.
+/// The value of `Date`, in milliseconds since the epoch.
 fn date_ms(answer: &HeaderMap) -> Option<i64> {
     let date = httpdate::parse_http_date(answer.get(header::DATE)?.to_str().ok()?).ok()?;
     date.duration_since(UNIX_EPOCH).ok()?.as_millis().try_into().ok()

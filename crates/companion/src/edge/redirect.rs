@@ -13,7 +13,7 @@ pub fn rewrite(answer: &mut HeaderMap, origin: Base<'_>, site: Base<'_>) {
     for name in [header::LOCATION, header::CONTENT_LOCATION, header::REFRESH] {
         let Some(value) = answer.get_mut(&name) else { continue };
         let Ok(text) = from_utf8(value.as_bytes()) else { continue };
-        // What stands before the address in `5; url='…'`. Neither scheme begins with one of these.
+        // The characters before the address in `5; url='…'`. Neither scheme begins with one of these.
         let is_before =
             |sign| name == header::REFRESH && "0123456789.;, \turlURL='\"".contains(sign);
         let address = text.trim_start_matches(is_before);

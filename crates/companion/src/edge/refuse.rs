@@ -11,7 +11,7 @@ use super::stored::response;
 use super::{Answer, Body, Edge};
 
 impl Edge {
-    /// Refuses a request without asking anybody.
+    /// Refuses a request without contacting the origin.
     pub(super) fn refuse(&self, status: StatusCode) -> Answer {
         let text = match status {
             StatusCode::NOT_IMPLEMENTED => "this edge does not forward CONNECT and TRACE\n",
@@ -22,10 +22,10 @@ impl Edge {
             StatusCode::SERVICE_UNAVAILABLE => "too many WebSockets are open through this edge\n",
             _ => "the path must begin with /, and the request must have one valid Host header\n",
         };
-        self.own(status, text.to_owned(), Forwarded::Bypass)
+        self.error_response(status, text.to_owned(), Forwarded::Bypass)
     }
 
-    /// Answers that the origin gave no response.
+    /// The error response for a failed request to the origin.
     pub(super) fn fail(&self, failure: Failure, why: Forwarded) -> Answer {
         let status = match failure {
             Failure::Unreachable | Failure::Disconnected | Failure::NotSwitched(_) => {
@@ -42,10 +42,14 @@ impl Edge {
         let refusal = matches!(failure, Failure::Unreachable)
             .then(|| upstreams.iter().find_map(|upstream| upstream.refusal()))
             .flatten();
-        self.own(status, refusal.map_or_else(|| failure.to_string(), str::to_owned) + "\n", why)
+        self.error_response(
+            status,
+            refusal.map_or_else(|| failure.to_string(), str::to_owned) + "\n",
+            why,
+        )
     }
 
-    fn own(&self, status: StatusCode, text: String, why: Forwarded) -> Answer {
+    fn error_response(&self, status: StatusCode, text: String, why: Forwarded) -> Answer {
         let cache_status =
             CacheStatus { forwarded: Some(why), detail: Some(FAILED), ..CacheStatus::default() };
         let mut headers = HeaderMap::new();

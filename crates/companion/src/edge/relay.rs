@@ -19,16 +19,16 @@ use tokio::io::AsyncWriteExt;
 use tokio::time::{Instant, Sleep, sleep};
 
 use super::connection::{Connection, FIELDS_MAX};
-use super::direct::{self, attend, write_date, write_field, write_status};
+use super::direct::{self, watch_client, write_date, write_field, write_status};
 use super::fields::Lines;
 use super::forwarding::{self, Forwarding};
 use super::handover::Handover;
-use super::origin::{Failure, OF_METHOD};
+use super::origin::{Failure, METHOD_OVERRIDES};
 use super::upload::Upload;
 use super::{Edge, Outcome};
 
 /// Fields of a request that need the general path.
-const PARTICULAR: [&str; 8] = [
+const GENERAL_PATH_FIELDS: [&str; 8] = [
     "cdn-loop",
     "content-length",
     "expect",
@@ -84,7 +84,7 @@ pub struct Relay {
     /// The request for the origin, and then the answer for the client.
     out: Vec<u8>,
     wants_close: bool,
-    /// The end of the origin's time. Moving a timer costs less than starting one.
+    /// The timer of the origin's timeout. Moving a timer costs less than starting one.
     deadline: Pin<Box<Sleep>>,
 }
 
@@ -113,7 +113,10 @@ impl Relay {
             && !inner.reporter.has_listeners()
             && (request.method, request.version) == (Some("GET"), Some(1))
             && fields.lines("host").count() == 1
-            && PARTICULAR.iter().chain(&OF_METHOD).all(|name| fields.first(name).is_none())
+            && GENERAL_PATH_FIELDS
+                .iter()
+                .chain(&METHOD_OVERRIDES)
+                .all(|name| fields.first(name).is_none())
             && !edge.directives(&fields).only_if_cached;
         let site = is_plain.then(|| edge.site(&fields, inner.proxies.trusts(peer)))??;
         if !inner.store.is_relayed(&site, path, inner.clock.now_ms() + RENEWAL_MS) {
@@ -144,35 +147,38 @@ impl Relay {
 
     /// Sends the prepared request, and passes its response on. A client that leaves ends the exchange.
     pub async fn serve(&mut self, edge: &Edge, client: &mut Connection) -> io::Result<Relayed> {
-        let (upstream, patience) = (&edge.0.origin.upstreams[0], edge.0.origin.patience);
-        let (asked_ms, purges) = (edge.0.clock.now_ms(), edge.0.fetches.purges());
+        let (upstream, read_timeout) = (&edge.0.origin.upstreams[0], edge.0.origin.patience);
+        let (requested_ms, purges) = (edge.0.clock.now_ms(), edge.0.fetches.purges());
         edge.0.reporter.metrics().fetches.inc();
         let exchange = async {
-            let place = upstream.place().await?;
+            let permit = upstream.place().await?;
             let mut socket = upstream.socket().await?;
             // The handover meets a broken connection again, and resends the request.
-            let _ = within(&mut self.deadline, patience, socket.exchange(&self.out)).await?;
-            Ok((socket, place))
+            let _ =
+                with_timeout(&mut self.deadline, read_timeout, socket.exchange(&self.out)).await?;
+            Ok((socket, permit))
         };
-        let sent = attend(client, None, pin!(exchange)).await?;
-        let passing =
-            sent.as_ref().ok().and_then(|(socket, _)| self.answer(edge, &socket.read, asked_ms));
-        let (mut socket, _place, Passing { mut left, is_reusable }) = match (sent, passing) {
-            (Ok((socket, place)), Some(passing)) => (socket, place, passing),
+        let sent = watch_client(client, None, pin!(exchange)).await?;
+        let passing = sent
+            .as_ref()
+            .ok()
+            .and_then(|(socket, _)| self.answer(edge, &socket.read, requested_ms));
+        let (mut socket, _permit, Passing { mut left, is_reusable }) = match (sent, passing) {
+            (Ok((socket, permit)), Some(passing)) => (socket, permit, passing),
             (sent, _) => {
                 let request =
                     parsed(&self.head, direct::request).ok_or(io::ErrorKind::InvalidData)?;
                 return Ok(Relayed::Unfinished(
                     request.into(),
-                    Handover { sent, asked_ms, purges }.into(),
+                    Handover { sent, requested_ms, purges }.into(),
                 ));
             }
         };
         edge.0.reporter.metrics().answered(Outcome::Pass);
         client.wire.write_all(&self.out).await?;
         while left > 0 {
-            let part = within(&mut self.deadline, patience, socket.receive(left));
-            attend(client, None, pin!(part)).await?.map_err(io::Error::other)??;
+            let part = with_timeout(&mut self.deadline, read_timeout, socket.receive(left));
+            watch_client(client, None, pin!(part)).await?.map_err(io::Error::other)??;
             left -= socket.read.len() as u64;
             client.wire.write_all(&socket.read).await?;
         }
@@ -183,7 +189,7 @@ impl Relay {
     }
 
     /// Writes the start of the client's answer, if the origin's first bytes are a response for the relay.
-    fn answer(&mut self, edge: &Edge, read: &[u8], asked_ms: i64) -> Option<Passing> {
+    fn answer(&mut self, edge: &Edge, read: &[u8], requested_ms: i64) -> Option<Passing> {
         let mut lines = [MaybeUninit::uninit(); FIELDS_MAX];
         let mut response = httparse::Response::new(&mut []);
         let parser = httparse::ParserConfig::default();
@@ -201,7 +207,7 @@ impl Relay {
                 path: request.path?,
                 fields: &Lines(request.headers),
             };
-            let exchange = edge.0.clock.exchange(asked_ms);
+            let exchange = edge.0.clock.exchange(requested_ms);
             policy::keep(&edge.0.rules, &request, &policy::Response { status, fields }, exchange)
                 .err()
         })?;
@@ -250,12 +256,12 @@ fn parsed<T>(head: &[u8], read: impl FnOnce(&httparse::Request<'_, '_>) -> Optio
     read(&request)
 }
 
-async fn within<T>(
+async fn with_timeout<T>(
     deadline: &mut Pin<Box<Sleep>>,
-    patience: Duration,
+    read_timeout: Duration,
     work: impl Future<Output = T>,
 ) -> Result<T, Failure> {
-    deadline.as_mut().reset(Instant::now() + patience);
+    deadline.as_mut().reset(Instant::now() + read_timeout);
     tokio::select! {
         biased;
         result = work => Ok(result),

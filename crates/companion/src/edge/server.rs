@@ -1,4 +1,4 @@
-//! The edge on its own address, with an origin to try it with where none is named.
+//! The edge on its own address, with the demo origin if no other is configured.
 
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
@@ -27,11 +27,11 @@ pub struct EdgeServer {
 }
 
 impl EdgeServer {
-    /// Takes the address that the flags name.
+    /// Binds the edge's address.
     ///
     /// # Errors
     ///
-    /// When it is taken, or none of this machine's.
+    /// If the address is in use, or does not belong to this machine.
     pub async fn open(
         address: SocketAddr,
         flags: &EdgeFlags,
@@ -54,11 +54,11 @@ impl EdgeServer {
         let (origin, demo_origin) = match &flags.origin {
             Some(origin) => (origin.clone(), None),
             None => {
-                let (address, listener) = beside().await?;
+                let (address, listener) = bind_loopback().await?;
                 (address, Some(listener))
             }
         };
-        // Port 0 has become another one.
+        // With port 0, the system has picked a port.
         let address = listener.local_addr().unwrap_or(address);
         tracing::info!(%address, %origin, "answering as an edge");
         let open = Open::default();
@@ -69,9 +69,9 @@ impl EdgeServer {
     /// Serves until `stop` is called and the connections have drained.
     pub async fn serve(self, stop: CancellationToken) {
         let Self { edge, listener, demo_origin, limits, open, .. } = self;
-        let serve_one = |peer: SocketAddr, wire| edge.clone().converse(peer.ip(), wire);
-        let own = accept::each(listener, serve_one, &limits, open, stop.cancelled());
-        let behind = async {
+        let serve_one = |peer: SocketAddr, wire| edge.clone().handle_connection(peer.ip(), wire);
+        let own = accept::accept_loop(listener, serve_one, &limits, open, stop.cancelled());
+        let demo = async {
             if let Some(listener) = demo_origin {
                 demo_origin::serve(listener, limits.clone(), stop.cancelled()).await;
             }
@@ -81,12 +81,12 @@ impl EdgeServer {
                 stop.run_until_cancelled(pool.watch(&edge.0.origin)).await;
             }
         };
-        tokio::join!(own, behind, checks);
+        tokio::join!(own, demo, checks);
     }
 }
 
 /// A listener on a free port that only this machine reaches.
-async fn beside() -> Result<(Address, TcpListener), ServeError> {
+async fn bind_loopback() -> Result<(Address, TcpListener), ServeError> {
     let any = SocketAddr::from((Ipv4Addr::LOCALHOST, 0));
     let listener = accept::bind(any).await?;
     let address = listener.local_addr().and_then(|own| own.try_into().map_err(io::Error::other));

@@ -1,5 +1,5 @@
-//! What is kept: responses by site and address, and by what the request said where they vary. Bounded in bytes;
-//! who stays is decided by the cache library (CLOCK-Pro, with a memory of what was thrown out).
+//! The cache's store: responses by site, address and variant. Its size in bytes is limited. The cache library decides
+//! what to evict (CLOCK-Pro, which remembers evicted keys).
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -11,17 +11,17 @@ use quick_cache::sync::Cache;
 use quick_cache::{DefaultHashBuilder, Equivalent, OptionsBuilder, Weighter};
 
 use super::fields::Map;
-use super::forwarding::is_of_proxies;
+use super::forwarding::is_proxy_field;
 use super::stored::Stored;
 
-/// How much an entry weighs beside its contents: keys, pointers and the library's own record.
+/// The overhead of an entry in bytes: keys, pointers and the library's own record.
 const ENTRY_BYTES: usize = 256;
 /// What an average entry weighs, to size the library's tables.
 const ENTRY_BYTES_TYPICAL: u64 = 8 * 1024;
 /// The parts of the store, each with a lock and a share of the bytes of its own.
 const SHARDS: usize = 4;
 
-/// The name of an entry: site, path and query, and the variant where the response varies.
+/// The key of an entry: site, path and query, and the variant if the response varies.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Key {
     site: Box<str>,
@@ -69,17 +69,17 @@ impl Key {
     }
 }
 
-/// What stands under a key.
+/// The value of a key.
 #[derive(Debug, Clone)]
 enum Entry {
-    /// What stands under a path alone.
+    /// The entry under a path without a site.
     Root(Arc<Root>),
     /// A response.
     Response(Arc<Stored>),
-    /// The response varies: it stands under further keys.
+    /// The response varies, so its variants have keys of their own.
     Varies(Arc<Varies>),
-    /// Nothing, and until then no request waits for another one's response: the last one was for one
-    /// client alone. Requests take the relay if that could have passed it on.
+    /// A hit-for-miss mark: the last response was private, so requests are not coalesced until then. They take the
+    /// relay if that could have passed the response on.
     Private { until_ms: i64, is_relayed: bool },
 }
 
@@ -88,16 +88,15 @@ enum Entry {
 struct Root {
     site: Box<str>,
     entry: Entry,
-    /// The entries of other sites stand under this number, so that a purge of the path reaches them all.
+    /// The keys of other sites contain this number, so that a purge of the path makes them all unreachable.
     number: u64,
 }
 
-/// By what the responses to an address vary.
+/// The header fields by which the responses to an address vary.
 #[derive(Debug)]
 struct Varies {
     names: Vec<String>,
-    /// A number of its own: once it is taken out, the variants that were stored under it are out of
-    /// reach.
+    /// A unique number in the variants' keys. Removing this entry makes them all unreachable.
     number: u64,
 }
 
@@ -119,9 +118,9 @@ impl Weighter<Key, Entry> for Weight {
 /// What the store has for a request.
 #[derive(Debug)]
 pub struct Found {
-    /// Where a response to it would stand, as far as is known.
+    /// The key of a response to it, as far as that is known.
     pub key: Key,
-    /// What stands there.
+    /// The stored response.
     pub stored: Option<Arc<Stored>>,
     /// Whether there are responses for other requests to this address.
     pub varies: bool,
@@ -152,7 +151,7 @@ impl Store {
 
     /// The largest entry that has room.
     pub fn entry_bytes_max(&self) -> u64 {
-        // A library's shard throws out what would fill it alone.
+        // The library evicts an entry that would fill a shard alone.
         self.entries.shard_capacity() / 2
     }
 
@@ -161,7 +160,7 @@ impl Store {
         self.entries.weight()
     }
 
-    /// What stands for an address of a site.
+    /// The entry for an address of a site.
     fn entry(&self, site: &str, path: &str) -> Option<Entry> {
         let root = self.root(path)?;
         if *root.site == *site {
@@ -196,8 +195,8 @@ impl Store {
     /// The response for a request as the client sent it: what a hit needs, and no more.
     pub fn get(&self, site: &str, path: &str, request: &impl Fields) -> Option<Arc<Stored>> {
         let entry = match self.entry(site, path)? {
-            // What a client writes into the fields of proxies chooses no variant.
-            Entry::Varies(varies) if !varies.names.iter().any(|name| is_of_proxies(name)) => {
+            // Proxy fields that a client has sent must not select a variant.
+            Entry::Varies(varies) if !varies.names.iter().any(|name| is_proxy_field(name)) => {
                 self.entries.get(&KeyRef(site, path, &varies.variant(request)))?
             }
             entry => entry,
@@ -210,7 +209,7 @@ impl Store {
         matches!(self.entry(site, path), Some(Entry::Private { until_ms, is_relayed: true }) if at_ms < until_ms)
     }
 
-    /// All there is to know before the origin is asked.
+    /// Looks up a request before it goes to the origin.
     pub fn find(&self, site: &str, path: &str, request: &HeaderMap, now_ms: i64) -> Found {
         let mut key = Key::new(site, path, &[]);
         let mut entry = self.entry(site, path);
@@ -248,12 +247,12 @@ impl Store {
         self.put(key, Entry::Private { until_ms, is_relayed });
     }
 
-    /// Takes out what stands for one address, with all its sites and variants.
+    /// Removes the entries of one address, with all its sites and variants.
     pub fn remove(&self, path: &str) -> bool {
         self.entries.remove(&KeyRef("", path, &[])).is_some()
     }
 
-    /// Takes out all whose path and query match; says how many entries there were.
+    /// Removes all entries whose path and query match, and returns their number.
     pub fn remove_matching(&self, matches: impl Fn(&str) -> bool) -> usize {
         let removed = AtomicU64::new(0);
         self.entries.retain(|key, _| {
@@ -266,9 +265,8 @@ impl Store {
 }
 
 impl Varies {
-    /// Whether a response that varies by `names` is one more of these variants, and hides none of them
-    /// (RFC 9111 §4.1). Origins often forget `Vary` where they did not compress, or where a request says
-    /// nothing of what they vary by.
+    /// Whether a response that varies by `names` is one more of these variants, and hides none of them (RFC 9111 §4.1).
+    /// Origins often omit `Vary` if they did not compress, or if the request has none of those fields.
     fn covers(&self, names: &[String], request: &HeaderMap) -> bool {
         self.names == names
             || self.names.iter().filter(|name| *name != "accept-encoding").eq(names)

@@ -1,4 +1,4 @@
-//! A response that is kept, and what is answered from it.
+//! A stored response, and the responses that are built from it.
 
 use std::io::Write;
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -17,14 +17,14 @@ use super::head::Head;
 pub struct Stored {
     /// Status and fields.
     pub head: Head,
-    /// On which terms it is kept.
+    /// Its freshness rules.
     pub terms: Terms,
     /// Its body.
     pub body: Bytes,
     /// [`Head::lines`], written once for all hits.
     lines: Box<[u8]>,
-    /// Until when the origin is left alone, since it has just failed.
-    spared_until_ms: AtomicI64,
+    /// Until when the edge does not contact the origin, because it has just failed.
+    backoff_until_ms: AtomicI64,
 }
 
 impl Stored {
@@ -34,7 +34,7 @@ impl Stored {
             head.headers.insert(header::CONTENT_LENGTH, HeaderValue::from(body.len()));
         }
         head.headers.entry(header::AGE).or_insert(HeaderValue::from_static("0"));
-        Self { lines: head.lines(), head, terms, body, spared_until_ms: AtomicI64::new(i64::MIN) }
+        Self { lines: head.lines(), head, terms, body, backoff_until_ms: AtomicI64::new(i64::MIN) }
     }
 
     /// What it takes in memory, about.
@@ -44,14 +44,14 @@ impl Stored {
         size_of::<Self>() + self.body.len() + self.lines.len() + fields.sum::<usize>()
     }
 
-    /// Leaves the origin alone until then.
-    pub fn spare_origin(&self, until_ms: i64) {
-        self.spared_until_ms.store(until_ms, Ordering::Relaxed);
+    /// Backs off from the origin until then.
+    pub fn back_off(&self, until_ms: i64) {
+        self.backoff_until_ms.store(until_ms, Ordering::Relaxed);
     }
 
     /// Whether the origin failed just now.
-    pub fn is_origin_spared(&self, now_ms: i64) -> bool {
-        now_ms < self.spared_until_ms.load(Ordering::Relaxed)
+    pub fn is_backing_off(&self, now_ms: i64) -> bool {
+        now_ms < self.backoff_until_ms.load(Ordering::Relaxed)
     }
 
     /// Replaces `out` by the head of an answer with status 200 and the whole body.
@@ -69,7 +69,7 @@ impl Stored {
         let _ = write!(out, "{cache}{cache_status}\r\nage: {}\r\n\r\n", self.terms.age_s(now_ms));
     }
 
-    /// Answers a GET or HEAD: with all of it, a part, or that the client has it already.
+    /// Answers a GET or HEAD: with the whole response, a range, or 304.
     pub fn answer(
         &self,
         method: &Method,
@@ -81,15 +81,16 @@ impl Stored {
         let mut headers = self.head.answer(cache, cache_status, Some(self.terms.age_s(now_ms)));
         let mut status = self.head.status;
         let mut body = self.body.clone();
-        // Conditions and ranges are judged of what would have been 200 (RFC 9110 §13.2.1).
-        if status == StatusCode::OK && is_particular(request) {
-            let (asked, stored) = (Map(request), Map(&self.head.headers));
-            if conditional::is_not_modified(&asked, &stored) {
+        // Conditions and ranges apply only to a response that would have been 200 (RFC 9110 §13.2.1).
+        if status == StatusCode::OK && has_range_or_condition(request) {
+            let (request_fields, stored) = (Map(request), Map(&self.head.headers));
+            if conditional::is_not_modified(&request_fields, &stored) {
                 return not_modified(headers);
             }
             let length = body.len() as u64;
-            let is_get = method == Method::GET && conditional::is_same_range(&asked, &stored);
-            match if is_get { range::of(&asked, length) } else { Part::Whole } {
+            let is_get =
+                method == Method::GET && conditional::is_same_range(&request_fields, &stored);
+            match if is_get { range::of(&request_fields, length) } else { Part::Whole } {
                 Part::Whole => {}
                 Part::Outside => {
                     status = StatusCode::RANGE_NOT_SATISFIABLE;
@@ -109,8 +110,8 @@ impl Stored {
     }
 }
 
-/// Whether a request may want something else than the whole.
-fn is_particular(request: &HeaderMap) -> bool {
+/// Whether a request has a range or a condition.
+fn has_range_or_condition(request: &HeaderMap) -> bool {
     request.keys().any(|name| {
         name == header::RANGE || name == header::IF_NONE_MATCH || name == header::IF_MODIFIED_SINCE
     })

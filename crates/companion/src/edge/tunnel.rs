@@ -1,4 +1,4 @@
-//! WebSockets: the origin judges the handshake, and then the edge copies bytes in both directions.
+//! WebSockets: the origin handles the handshake, and then the edge copies bytes in both directions.
 
 use std::io;
 use std::sync::Arc;
@@ -31,15 +31,15 @@ fn switch(message: &mut HeaderMap) {
 
 impl Edge {
     /// Asks the origin for a WebSocket, and connects the client to it.
-    pub(super) async fn tunnel(&self, asked: ClientRequest<'_>, client: OnUpgrade) -> Answer {
-        let Ok(place) = Arc::clone(&self.0.tunnels).try_acquire_owned() else {
+    pub(super) async fn tunnel(&self, request: ClientRequest<'_>, client: OnUpgrade) -> Answer {
+        let Ok(permit) = Arc::clone(&self.0.tunnels).try_acquire_owned() else {
             return self.refuse(StatusCode::SERVICE_UNAVAILABLE);
         };
         let answer = async {
-            let mut headers = asked.headers.clone();
+            let mut headers = request.headers.clone();
             switch(&mut headers);
             let answer = self
-                .ask_origin(ClientRequest { headers: &headers, ..asked }, Upload::default())
+                .request_origin(ClientRequest { headers: &headers, ..request }, Upload::default())
                 .await?;
             // Refusals and redirects pass. A success without the switch would hide the cause.
             let status = answer.status();
@@ -51,32 +51,32 @@ impl Edge {
         };
         let origin = hyper::upgrade::on(&mut answer);
         let counted = answer.body_mut().counted.take();
-        let mut answered = self.alone(answer, Forwarded::Bypass, None);
+        let mut answered = self.pass_response(answer, Forwarded::Bypass, None);
         if answered.response.status() == StatusCode::SWITCHING_PROTOCOLS {
             switch(answered.response.headers_mut());
             *answered.response.body_mut() = Body::default();
-            let (stop, patience) = (self.0.open.stop.clone(), self.0.origin.patience);
+            let (stop, idle_timeout) = (self.0.open.stop.clone(), self.0.origin.patience);
             self.0.open.tasks.spawn(stop.run_until_cancelled_owned(async move {
-                if let Err(error) = connect(client, origin, patience).await {
+                if let Err(error) = connect(client, origin, idle_timeout).await {
                     tracing::debug!(%error, "a WebSocket through the edge failed");
                 }
-                drop((place, counted));
+                drop((permit, counted));
             }));
         }
         answered
     }
 }
 
-/// Copies until both sides have closed, or nothing has moved for `patience`.
-async fn connect(client: OnUpgrade, origin: OnUpgrade, patience: Duration) -> io::Result<()> {
+/// Copies until both sides have closed, or nothing has moved for `idle_timeout`.
+async fn connect(client: OnUpgrade, origin: OnUpgrade, idle_timeout: Duration) -> io::Result<()> {
     let (client, origin) = tokio::try_join!(client, origin).map_err(io::Error::other)?;
     let (client, origin) = (split(TokioIo::new(client)), split(TokioIo::new(origin)));
     let moved = Notify::new();
     let (up, down) = (copy(client.0, origin.1, &moved), copy(origin.0, client.1, &moved));
-    let silence = async { while timeout(patience, moved.notified()).await.is_ok() {} };
+    let idle = async { while timeout(idle_timeout, moved.notified()).await.is_ok() {} };
     tokio::select! {
         copied = async { tokio::try_join!(up, down) } => copied.map(drop),
-        () = silence => Err(io::ErrorKind::TimedOut.into()),
+        () = idle => Err(io::ErrorKind::TimedOut.into()),
     }
 }
 

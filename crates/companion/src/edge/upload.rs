@@ -12,17 +12,17 @@ use hyper::body::Incoming;
 use super::origin::Failure;
 use super::via_hyper::Turn;
 
-/// An upload moves where so many bytes have gone since one last looked, or its last one.
+/// An upload makes progress if this many bytes were sent since the last check, or its last byte was.
 const STEP_BYTES: u64 = 16 * 1024;
 
-/// A body within a bound; by default there is none.
+/// A request body with a size limit. The default is no body.
 #[derive(Debug, Default)]
 pub struct Upload {
     body: Option<Incoming>,
     turn: Option<Turn>,
     /// How many bytes more it may have.
     left: u64,
-    gone: Option<Arc<AtomicU64>>,
+    sent: Option<Arc<AtomicU64>>,
 }
 
 impl Upload {
@@ -31,12 +31,12 @@ impl Upload {
         if body.is_end_stream() {
             turn.end_reading();
         }
-        Self { body: Some(body), turn: Some(turn), left: bytes_max, gone: Some(Arc::default()) }
+        Self { body: Some(body), turn: Some(turn), left: bytes_max, sent: Some(Arc::default()) }
     }
 
-    /// How far it is, for the request that waits for an answer.
+    /// Its progress, for the request that waits for a response.
     pub fn progress(&self) -> Progress {
-        Progress { gone: self.gone.clone(), seen: 0 }
+        Progress { sent: self.sent.clone(), seen: 0 }
     }
 
     fn count(&mut self, part: &Frame<Bytes>) -> Result<(), Failure> {
@@ -47,8 +47,8 @@ impl Upload {
     }
 
     fn advance(&self, bytes: u64) {
-        if let Some(gone) = &self.gone {
-            gone.fetch_add(bytes, Ordering::Relaxed);
+        if let Some(sent) = &self.sent {
+            sent.fetch_add(bytes, Ordering::Relaxed);
         }
     }
 }
@@ -83,19 +83,19 @@ impl Body for Upload {
     }
 }
 
-/// Whether an upload gets on.
+/// The progress of an upload.
 #[derive(Debug)]
 pub struct Progress {
-    gone: Option<Arc<AtomicU64>>,
+    sent: Option<Arc<AtomicU64>>,
     seen: u64,
 }
 
 impl Progress {
     /// Whether it has moved since this was last asked.
     pub fn has_moved(&mut self) -> bool {
-        let gone = self.gone.as_ref().map_or(0, |gone| gone.load(Ordering::Relaxed));
-        let has_moved = gone - self.seen >= STEP_BYTES;
-        self.seen = gone;
+        let sent = self.sent.as_ref().map_or(0, |sent| sent.load(Ordering::Relaxed));
+        let has_moved = sent - self.seen >= STEP_BYTES;
+        self.seen = sent;
         has_moved
     }
 }

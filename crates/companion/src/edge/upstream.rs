@@ -46,11 +46,11 @@ pub struct Upstream {
     pub host: HeaderValue,
     connector: HttpsConnector<HttpConnector>,
     http: http1::Builder,
-    /// How long a request may wait for a place, and for a connection.
+    /// How long a request may wait for a permit, and for a connection.
     wait: Duration,
-    /// Places for requests, each held until the answer is complete.
-    places: Arc<Semaphore>,
-    /// Places for waiting requests, as many as there may be clients: fetches that they leave do not pile up.
+    /// The permits of requests, each held until the response is complete.
+    permits: Arc<Semaphore>,
+    /// The permits of waiting requests, as many as there may be clients. So abandoned fetches do not pile up.
     queue: Semaphore,
     /// Unused connections with the time of their last use, the latest last.
     idle: Mutex<Vec<(SendRequest<Upload>, Instant)>>,
@@ -60,7 +60,7 @@ pub struct Upstream {
     refusal: Mutex<Option<&'static str>>,
 }
 
-/// A request's place at an origin, and its connection. Both are free again when this is dropped.
+/// A request's permit for an origin, and its connection. Both are released when this is dropped.
 #[derive(Debug)]
 pub struct Lease {
     /// The origin.
@@ -71,7 +71,7 @@ pub struct Lease {
     pub is_reusable: bool,
     /// The login that the connection is pinned to. Such a connection never joins the idle ones.
     login: Option<Login>,
-    _place: OwnedSemaphorePermit,
+    _permit: OwnedSemaphorePermit,
 }
 
 impl Drop for Lease {
@@ -107,7 +107,7 @@ impl Upstream {
             connector: connector.clone(),
             http: http.clone(),
             wait: limits.request_timeout,
-            places: Arc::new(Semaphore::new(fetches_max)),
+            permits: Arc::new(Semaphore::new(fetches_max)),
             queue: Semaphore::new(limits.connections_max),
             idle: Mutex::default(),
             sockets: Mutex::default(),
@@ -119,20 +119,20 @@ impl Upstream {
 
     /// Whether a further request would have to wait.
     pub fn is_full(&self) -> bool {
-        self.places.available_permits() == 0
+        self.permits.available_permits() == 0
     }
 
-    /// Waits for a place, or fails with [`Failure::Busy`].
+    /// Waits for a permit, or fails with [`Failure::Busy`].
     pub async fn place(&self) -> Result<OwnedSemaphorePermit, Failure> {
-        if let Ok(place) = Arc::clone(&self.places).try_acquire_owned() {
-            return Ok(place);
+        if let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() {
+            return Ok(permit);
         }
         let _waiting = self.queue.try_acquire().map_err(|_| Failure::Busy)?;
-        let place = timeout(self.wait, Arc::clone(&self.places).acquire_owned()).await;
-        place.ok().and_then(Result::ok).ok_or(Failure::Busy)
+        let permit = timeout(self.wait, Arc::clone(&self.permits).acquire_owned()).await;
+        permit.ok().and_then(Result::ok).ok_or(Failure::Busy)
     }
 
-    /// Waits for a place and a connection, under a login its pinned one or a new one. Nothing is sent yet.
+    /// Waits for a permit and a connection. A login gets its pinned connection or a new one. Nothing is sent yet.
     ///
     /// # Errors
     ///
@@ -142,7 +142,7 @@ impl Upstream {
         connect: Connect,
         login: Option<&Login>,
     ) -> Result<Lease, Failure> {
-        let place = self.place().await?;
+        let permit = self.place().await?;
         let kept = match (login, connect) {
             (Some(login), _) => Box::pin(self.take_pinned(login)).await,
             (None, Connect::Kept) => self.take_idle(),
@@ -157,7 +157,7 @@ impl Upstream {
             sender: Some(sender),
             is_reusable: true,
             login: login.cloned(),
-            _place: place,
+            _permit: permit,
         })
     }
 
@@ -165,7 +165,7 @@ impl Upstream {
     pub async fn adopt(
         self: &Arc<Self>,
         socket: Socket,
-        place: OwnedSemaphorePermit,
+        permit: OwnedSemaphorePermit,
     ) -> Result<Lease, Failure> {
         let sender = Some(self.handshake(TokioIo::new(Replay::from(socket))).await?);
         Ok(Lease {
@@ -173,7 +173,7 @@ impl Upstream {
             sender,
             is_reusable: false,
             login: None,
-            _place: place,
+            _permit: permit,
         })
     }
 

@@ -33,13 +33,17 @@ pub async fn serve(
 ) -> hyper::Result<Option<Connection>> {
     let Connection { peer, end, .. } = connection;
     let pinned = &connection.pinned.clone();
-    let (stages, ahead) = (Arc::<Stages>::default(), InterimQueue::default());
-    let wire =
-        HyperIo { connection, head_bytes, stages: Arc::clone(&stages), ahead: ahead.clone() };
+    let (stages, interim_queue) = (Arc::<Stages>::default(), InterimQueue::default());
+    let wire = HyperIo {
+        connection,
+        head_bytes,
+        stages: Arc::clone(&stages),
+        interim_queue: interim_queue.clone(),
+    };
     let service = service_fn(|request: Request<Incoming>| {
         let turn = stages.begin();
         // Clients of HTTP/1.0 know no interim responses (RFC 9110 §15.2).
-        let interim = (request.version() == Version::HTTP_11).then(|| ahead.open());
+        let interim = (request.version() == Version::HTTP_11).then(|| interim_queue.open());
         let request = request.map(|body| Upload::new(body, edge.0.upload_bytes_max, turn.clone()));
         async move {
             let mut response = edge
@@ -178,7 +182,7 @@ struct HyperIo {
     /// What is left of the head. It is handed over alone, so that the next head stays here.
     head_bytes: usize,
     stages: Arc<Stages>,
-    ahead: InterimQueue,
+    interim_queue: InterimQueue,
 }
 
 impl AsyncRead for HyperIo {
@@ -234,8 +238,8 @@ impl AsyncWrite for HyperIo {
 
     /// hyper calls this only once it has written all that it has.
     fn poll_flush(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        let Self { connection, stages, ahead, .. } = self.get_mut();
-        ready!(ahead.poll_write(&mut connection.wire, context))?;
+        let Self { connection, stages, interim_queue, .. } = self.get_mut();
+        ready!(interim_queue.poll_write(&mut connection.wire, context))?;
         stages.written.store(stages.answered.load(SeqCst), SeqCst);
         connection.wire.as_mut().poll_flush(context)
     }

@@ -16,10 +16,10 @@ const LOG_TARGET: &str = "companion::edge_desk::access";
 /// Random bytes of a token of our own.
 const TOKEN_BYTES: usize = 16;
 
-/// The token, and whose pages may come near.
+/// The token, and the origins whose pages may call the API.
 #[derive(Debug)]
 pub struct Access {
-    /// Digests have one length, so that comparing them tells nothing of the token's.
+    /// The token's digest. Digests have a fixed length, so a comparison does not reveal the token's length.
     token: [u8; 32],
     /// Whether the operator chose the token, and so knows it.
     is_set: bool,
@@ -27,7 +27,7 @@ pub struct Access {
 }
 
 impl Access {
-    /// Takes the token that was set, or makes one and says it in the log.
+    /// Takes the configured token, or generates one and logs it.
     ///
     /// # Errors
     ///
@@ -51,11 +51,11 @@ impl Access {
     ///
     /// # Errors
     ///
-    /// Why not.
+    /// The refusal, with its reason.
     pub fn may_change(&self, request: &Request) -> Result<(), Refusal> {
         let headers = request.headers();
         self.may_read(headers)?;
-        if self.has_token(headers) || (!self.is_set && is_own_page_here(request)) {
+        if self.has_token(headers) || (!self.is_set && is_own_local_page(request)) {
             return Ok(());
         }
         let why = if self.is_set {
@@ -72,16 +72,16 @@ impl Access {
         token.is_some_and(|token| digest(token).ct_eq(&self.token).into())
     }
 
-    /// Whether a request may look. Strange pages may not even ask: a browser would do so with its
-    /// reader's address, and from within their network.
+    /// Whether a request may read. Pages of other origins may not: a browser would send their requests from its user's
+    /// address, inside the user's network.
     ///
     /// # Errors
     ///
-    /// Why not.
+    /// The refusal, with its reason.
     pub fn may_read(&self, headers: &HeaderMap) -> Result<(), Refusal> {
-        // Of a request that reads, browsers do not say the origin, but this.
-        let is_strange = headers.get("sec-fetch-site").is_some_and(|site| site == "cross-site");
-        if is_strange && !headers.contains_key(header::ORIGIN) {
+        // With a read, browsers may omit `Origin`, but they send `Sec-Fetch-Site`.
+        let is_cross_site = headers.get("sec-fetch-site").is_some_and(|site| site == "cross-site");
+        if is_cross_site && !headers.contains_key(header::ORIGIN) {
             let why = "pages of other sites may not use this edge".to_owned();
             return Err(Refusal(StatusCode::FORBIDDEN, why));
         }
@@ -95,17 +95,17 @@ impl Access {
                        with --allow-origin and the address that you use";
             return Err(Refusal(StatusCode::FORBIDDEN, why.to_owned()));
         }
-        self.origins.judge(headers).map_err(|why| Refusal(StatusCode::FORBIDDEN, why))
+        self.origins.check(headers).map_err(|why| Refusal(StatusCode::FORBIDDEN, why))
     }
 }
 
-/// Whether a page sent this that was loaded from here, on this machine. Its origin has been judged.
-fn is_own_page_here(request: &Request) -> bool {
-    let is_here = |Peer(peer): &Peer| peer.ip().to_canonical().is_loopback();
+/// Whether the companion's own page sent this, from this machine. Its origin has already been checked.
+fn is_own_local_page(request: &Request) -> bool {
+    let is_loopback = |Peer(peer): &Peer| peer.ip().to_canonical().is_loopback();
     let headers = request.headers();
     let is_page = headers.contains_key(header::ORIGIN)
         || headers.get("sec-fetch-site").is_some_and(|site| site == "same-origin");
-    is_page && request.extensions().get().is_some_and(is_here)
+    is_page && request.extensions().get().is_some_and(is_loopback)
 }
 
 fn bearer(value: &axum::http::HeaderValue) -> Option<&[u8]> {

@@ -9,7 +9,7 @@ use std::time::Duration;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::IntoResponse;
-use axum::response::sse::{Event as Sent, KeepAlive, Sse};
+use axum::response::sse::{Event as SseEvent, KeepAlive, Sse};
 use futures_util::stream::{StreamExt, unfold};
 use http_cache::protocol::Happened;
 
@@ -24,21 +24,21 @@ pub async fn listen(
     headers: HeaderMap,
 ) -> Result<impl IntoResponse, Refusal> {
     admin.access.may_read(&headers)?;
-    let place = Arc::clone(&admin.listening).try_acquire_owned().map_err(|_| {
+    let permit = Arc::clone(&admin.listening).try_acquire_owned().map_err(|_| {
         let why = "too many clients listen to events: try again later".to_owned();
         Refusal(StatusCode::SERVICE_UNAVAILABLE, why)
     })?;
-    let events = unfold((admin.edge.listen(), place), async |(mut events, place)| {
+    let events = unfold((admin.edge.listen(), permit), async |(mut events, permit)| {
         let event = events.next().await?;
-        Some((sent(event), (events, place)))
+        Some((to_sse(event), (events, permit)))
     });
     let stop = admin.open.stop.clone();
     let events = events.take_until(stop.cancelled_owned());
     Ok(Sse::new(events).keep_alive(KeepAlive::new().interval(HEARTBEAT)))
 }
 
-/// Without the query: what a person puts behind the question mark is theirs.
-fn sent(event: Event) -> Result<Sent, Infallible> {
+/// Leaves out the query, because it may hold private data.
+fn to_sse(event: Event) -> Result<SseEvent, Infallible> {
     let path = event.path.split_once('?').map_or(event.path.as_str(), |(path, _)| path);
     let happened = Happened {
         path: path.to_owned(),
@@ -50,6 +50,6 @@ fn sent(event: Event) -> Result<Sent, Infallible> {
         bytes: event.bytes,
         first_byte_us: event.first_byte_us,
     };
-    // Text and numbers have a form in JSON.
-    Ok(Sent::default().json_data(happened).unwrap_or_default())
+    // Text and numbers can always be serialized as JSON.
+    Ok(SseEvent::default().json_data(happened).unwrap_or_default())
 }

@@ -1,5 +1,5 @@
-//! `/edge/fetch`: asks the edge on behalf of a page, which may not read it, and tells all that came back.
-//! The request never leaves the program but through the edge, and that talks to its origin alone.
+//! `/edge/fetch`: sends a request to the edge on behalf of a page, which may not read the edge itself, and returns the
+//! whole result. The request leaves the process only through the edge, which contacts only its origin.
 
 use std::time::Instant;
 
@@ -17,7 +17,7 @@ use super::{Admin, Inner, NO_STORE, Refusal};
 
 /// Header fields that a request may name.
 const FIELDS_MAX: usize = 16;
-/// Of a body, so much is read: the digest is of that.
+/// The most bytes that are read of a body. The digest covers only those.
 const BYTES_MAX: u64 = 64 * 1024 * 1024;
 /// How much of a text body is returned.
 const TEXT_BYTES_MAX: usize = 8 * 1024;
@@ -25,10 +25,10 @@ const TEXT_BYTES_MAX: usize = 8 * 1024;
 /// For a client that sends none. Many sites refuse a request without `User-Agent` or `Accept`.
 const USER_AGENT: &str = concat!("faultline/", env!("CARGO_PKG_VERSION"));
 
-const RIGHT: &str = "name the path to fetch, as in /edge/fetch?path=/pages/news, and write ? and & \
+const USAGE: &str = "name the path to fetch, as in /edge/fetch?path=/pages/news, and write ? and & \
                      in it as %3F and %26. Add header fields as in &field=accept-language: fr";
 
-/// Asks with GET.
+/// Fetches with GET.
 pub async fn read(
     State(Admin(admin)): State<Admin>,
     request: Request,
@@ -37,7 +37,7 @@ pub async fn read(
     fetch(&admin, Method::GET, request.uri(), request.headers()).await
 }
 
-/// Asks with POST and no body, which changes something.
+/// Fetches with POST and no body, which counts as a change.
 pub async fn change(
     State(Admin(admin)): State<Admin>,
     request: Request,
@@ -49,12 +49,12 @@ pub async fn change(
 async fn fetch(
     admin: &Inner,
     method: Method,
-    wish: &Uri,
+    uri: &Uri,
     client: &HeaderMap,
 ) -> Result<impl IntoResponse + use<>, Refusal> {
-    let asked = asked(wish.query().unwrap_or_default());
-    let mut request = asked.ok_or_else(|| Refusal(StatusCode::BAD_REQUEST, RIGHT.to_owned()))?;
-    let _place = admin.fetching.try_acquire().map_err(|_| {
+    let parsed = parse_query(uri.query().unwrap_or_default());
+    let mut request = parsed.ok_or_else(|| Refusal(StatusCode::BAD_REQUEST, USAGE.to_owned()))?;
+    let _permit = admin.fetching.try_acquire().map_err(|_| {
         let why = "too many fetches are running: try again later".to_owned();
         Refusal(StatusCode::SERVICE_UNAVAILABLE, why)
     })?;
@@ -86,7 +86,7 @@ async fn fetch(
         }
     };
     // A stream may never end.
-    let is_whole = timeout(admin.patience, read).await.unwrap_or(false);
+    let is_whole = timeout(admin.origin_timeout, read).await.unwrap_or(false);
     let whole_us = elapsed_us();
     let fields = head.headers.iter().map(|(name, value)| {
         (name.to_string(), String::from_utf8_lossy(value.as_bytes()).into_owned())
@@ -97,7 +97,7 @@ async fn fetch(
         bytes,
         is_whole,
         sha256: digest.finalize().iter().map(|byte| format!("{byte:02x}")).collect(),
-        text: beginning(&text),
+        text: text_prefix(&text),
         first_byte_us,
         whole_us,
     };
@@ -105,7 +105,7 @@ async fn fetch(
 }
 
 /// The request that a query describes: a path within the edge, and header fields.
-fn asked(query: &str) -> Option<axum::http::Request<()>> {
+fn parse_query(query: &str) -> Option<axum::http::Request<()>> {
     let mut request = axum::http::Request::new(());
     let mut path = None;
     for (name, value) in form_urlencoded::parse(query.as_bytes()) {
@@ -125,8 +125,8 @@ fn asked(query: &str) -> Option<axum::http::Request<()>> {
     Some(request)
 }
 
-/// Text as far as it goes, but for a character that the bound has cut.
-fn beginning(bytes: &[u8]) -> Option<String> {
+/// The bytes as text, without a last character that the size limit has cut; `None` if they are not UTF-8.
+fn text_prefix(bytes: &[u8]) -> Option<String> {
     match std::str::from_utf8(bytes) {
         Ok(text) => Some(text.to_owned()),
         Err(error) if error.error_len().is_none() => {
@@ -143,7 +143,8 @@ mod tests {
     #[test]
     fn a_query_names_a_path_within_the_edge_and_fields() {
         let request =
-            asked("path=/a%3Fb%26c&field=Accept-Language:%20fr&field=range:bytes=0-3").unwrap();
+            parse_query("path=/a%3Fb%26c&field=Accept-Language:%20fr&field=range:bytes=0-3")
+                .unwrap();
         assert_eq!(request.uri(), "/a?b&c");
         assert_eq!(request.headers()["accept-language"], "fr");
         assert_eq!(request.headers()["range"], "bytes=0-3");
@@ -164,16 +165,16 @@ mod tests {
             "path=/a&url=/b",
             &many,
         ] {
-            assert!(asked(query).is_none(), "{query}");
+            assert!(parse_query(query).is_none(), "{query}");
         }
         // Two slashes begin a path here, and no name of a host.
-        assert_eq!(asked("path=//evil.example/").unwrap().uri().host(), None);
+        assert_eq!(parse_query("path=//evil.example/").unwrap().uri().host(), None);
     }
 
     #[test]
     fn text_is_cut_between_characters_and_bytes_are_none() {
-        assert_eq!(beginning("für".as_bytes()).as_deref(), Some("für"));
-        assert_eq!(beginning(&"für".as_bytes()[..2]).as_deref(), Some("f"));
-        assert_eq!(beginning(b"f\xff\xff"), None);
+        assert_eq!(text_prefix("für".as_bytes()).as_deref(), Some("für"));
+        assert_eq!(text_prefix(&"für".as_bytes()[..2]).as_deref(), Some("f"));
+        assert_eq!(text_prefix(b"f\xff\xff"), None);
     }
 }

@@ -29,7 +29,7 @@ use crate::socket::Origins;
 /// These responses change with each request.
 const NO_STORE: (HeaderName, &str) = (header::CACHE_CONTROL, "no-store");
 /// The most event listeners, and the most fetches under way.
-const PLACES: usize = 64;
+const PERMITS: usize = 64;
 
 /// The state of the admin API: the edge, and its access rules.
 #[derive(Clone, Debug)]
@@ -42,7 +42,7 @@ struct Inner {
     origin: Option<String>,
     rules: Rules,
     /// How long the edge waits for its origin.
-    patience: Duration,
+    origin_timeout: Duration,
     access: Access,
     open: Open,
     listening: Arc<Semaphore>,
@@ -58,7 +58,7 @@ impl Admin {
     pub fn new(
         server: &EdgeServer,
         flags: &EdgeFlags,
-        patience: Duration,
+        origin_timeout: Duration,
         origins: Origins,
         open: Open,
     ) -> Result<Self, ServeError> {
@@ -67,11 +67,11 @@ impl Admin {
             address: server.address,
             origin: flags.origin.as_ref().map(ToString::to_string),
             rules: flags.rules(),
-            patience,
+            origin_timeout,
             access: Access::new(flags.edge_token.as_deref(), origins)?,
             open,
-            listening: Arc::new(Semaphore::new(PLACES)),
-            fetching: Semaphore::new(PLACES),
+            listening: Arc::new(Semaphore::new(PERMITS)),
+            fetching: Semaphore::new(PERMITS),
         })))
     }
 }
@@ -81,7 +81,7 @@ pub fn waiting_route(admin: Admin) -> Router {
     Router::new().route("/edge/fetch", get(fetch::read).post(fetch::change)).with_state(admin)
 }
 
-/// The other routes below `/edge/`, or a word for who looks for an edge where there is none.
+/// The other routes below `/edge/`. Without an edge, they respond with a hint on how to start one.
 pub fn routes(admin: Option<Admin>) -> Router {
     let Some(admin) = admin else {
         let absent = "this companion has no edge: start it with --edge 127.0.0.1:3001";
@@ -111,14 +111,14 @@ async fn purge(
 ) -> Result<impl IntoResponse, Refusal> {
     admin.access.may_change(&request)?;
     let query = request.uri().query().unwrap_or_default();
-    let right = "say what to purge, as in /edge/purge?path=/pages/news, or ?prefix=/ for all";
+    let usage = "say what to purge, as in /edge/purge?path=/pages/news, or ?prefix=/ for all";
     let target = purge::Target::read(query)
-        .ok_or_else(|| Refusal(StatusCode::BAD_REQUEST, right.to_owned()))?;
+        .ok_or_else(|| Refusal(StatusCode::BAD_REQUEST, usage.to_owned()))?;
     let entries = target.purge(&admin.edge) as u64;
     Ok(([NO_STORE], Json(Purged { entries })))
 }
 
-/// Why not: a status, and what would be right.
+/// An error response: a status, and a text that says what would be right.
 #[derive(Debug)]
 struct Refusal(StatusCode, String);
 

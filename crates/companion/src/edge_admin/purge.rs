@@ -1,4 +1,4 @@
-//! What the query of a purge means. It has the path as a browser shows it, or encoded once more as a form's value.
+//! Parses the query of a purge. It has the path as a browser shows it, or encoded once more as a form's value.
 
 use percent_encoding::percent_decode_str;
 
@@ -7,7 +7,7 @@ use crate::edge::{Edge, Purge};
 /// The paths of a purge. In doubt a path is among them: one purge too many costs only a fetch.
 pub struct Target {
     is_prefix: bool,
-    /// The value as a form's, and as it stands.
+    /// The value decoded as a form's, and undecoded.
     readings: [String; 2],
 }
 

@@ -1,8 +1,7 @@
 //! From an address to a path within the site, or to nothing.
 //!
-//! What reaches the file system is a list of plain names: no dots that climb, no separators of
-//! another system, no drive letters, no names that begin with a dot (those are the build's own
-//! records, not the site's).
+//! Only a list of plain names reaches the file system: no `..`, no separators of another system, no drive letters, and
+//! no names that begin with a dot (those are the build's own records, not the site's).
 
 use std::path::PathBuf;
 
@@ -28,7 +27,7 @@ pub fn path_within_site(address: &str) -> Option<PathBuf> {
     Some(path)
 }
 
-/// The name itself, if it is one.
+/// The name, if it is a plain file name.
 fn plain(name: &str) -> Option<&str> {
     let is_plain = !name.is_empty()
         && name.len() <= NAME_BYTES_MAX

@@ -1,8 +1,8 @@
 //! The file system, seen from within one folder.
 //!
-//! An address holds no dots that climb, but a symbolic link in the folder may still lead out of
-//! it, and a pipe or a device would be waited on forever. Here a file is opened only when its
-//! real path lies within the folder's real path, and only when it is a regular file.
+//! An address holds no `..`, but a symbolic link in the folder may still lead out of it, and a pipe or a device would
+//! block for ever. So a file is opened only if its real path lies within the folder's real path, and only if it is a
+//! regular file.
 
 use std::fs::Metadata;
 use std::io;
@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use tower_http::services::fs::{Backend, TokioBackend, TokioFile};
 
-/// A folder out of which nothing leads.
+/// A folder from which no path can escape.
 #[derive(Clone, Debug)]
 pub struct Contained {
     root: Arc<Path>,

@@ -96,7 +96,7 @@ impl Site {
         }
         let response = match files.service.clone().try_call(request).await {
             Ok(response) => response.map(Body::new),
-            Err(error) if is_absence(&error) => return not_found(),
+            Err(error) if is_not_found(&error) => return not_found(),
             Err(error) => {
                 tracing::error!(%error, "could not read a file of the site");
                 return StatusCode::INTERNAL_SERVER_ERROR.into_response();
@@ -105,7 +105,7 @@ impl Site {
         match response.status() {
             StatusCode::NOT_FOUND => not_found(),
             StatusCode::OK | StatusCode::PARTIAL_CONTENT | StatusCode::NOT_MODIFIED => {
-                files.dress(response, &path).await
+                files.add_headers(response, &path).await
             }
             _ => response,
         }
@@ -133,17 +133,17 @@ fn open_folder(folder: &Path) -> Result<Contained, ServeError> {
 }
 
 impl Files {
-    /// Adds to a file's answer what depends on which file it is.
-    async fn dress(&self, mut response: Response, path: &Path) -> Response {
+    /// Adds the headers that depend on the file.
+    async fn add_headers(&self, mut response: Response, path: &Path) -> Response {
         let headers = response.headers_mut();
         headers.insert(header::CACHE_CONTROL, caching::cache_control(path));
-        // The answer that nothing has changed updates a cache's copy and must say the same.
+        // A 304 updates a cache's copy, so it must have the same `Vary`.
         headers.insert(header::VARY, HeaderValue::from_static("accept-encoding"));
         if let Some(media_type) = headers.get_mut(header::CONTENT_TYPE) {
             add_charset(media_type);
         }
         if is_page(path) {
-            // A page that is isolated itself may frame a lab only if the lab says so.
+            // A cross-origin isolated page may embed a lab only if the lab allows it.
             let anybody = HeaderValue::from_static("cross-origin");
             headers.insert("cross-origin-resource-policy", anybody);
         }
@@ -183,7 +183,7 @@ fn add_charset(media_type: &mut HeaderValue) {
 /// Whether reading failed because there is no such file, or, as Windows says of a name with `?` or
 /// `*`, because there can be none. One that may not be read is the operator's mistake, and is
 /// logged.
-fn is_absence(error: &io::Error) -> bool {
+fn is_not_found(error: &io::Error) -> bool {
     use io::ErrorKind;
     matches!(
         error.kind(),
@@ -195,7 +195,7 @@ fn not_found() -> Response {
     page(StatusCode::NOT_FOUND, NOT_FOUND)
 }
 
-/// The companion does what it can without a site, and says so where one is looked for.
+/// The response without a site: a page that says how to get one.
 fn no_site() -> Response {
     page(StatusCode::NOT_FOUND, NO_SITE)
 }

@@ -10,7 +10,7 @@ use std::time::SystemTime;
 use flate2::read::GzDecoder;
 use tokio::io::{AsyncRead, AsyncSeek, ReadBuf};
 
-/// The ending under which a browser that takes gzip is given a file as it lies here.
+/// The suffix under which a file is served still compressed, to a browser that accepts gzip.
 const GZIP: &str = ".gz";
 
 /// A file of a site that is a part of the program.
@@ -27,31 +27,31 @@ pub struct PackedFile {
 /// All files of such a site.
 pub type PackedSite = &'static [PackedFile];
 
-/// A file that is being read, with how it is.
+/// An open file.
 #[derive(Debug)]
-pub struct Reading {
+pub struct OpenFile {
     contents: Cursor<Cow<'static, [u8]>>,
 }
 
 /// A file's size and modification time.
 #[derive(Debug, Clone, Copy)]
-pub struct Facts {
+pub struct PackedMetadata {
     /// Its length in bytes.
     pub bytes: u64,
     /// Whether it is a folder.
     pub is_folder: bool,
-    /// When the program was written: another site is another program.
+    /// The modification time of the program, because the site changes only with it.
     pub modified: Option<SystemTime>,
 }
 
-/// A path within the site, with slashes. What serves folders begins each with a dot.
+/// A path within the site, with slashes, and without the `./` that `ServeDir` puts before it.
 fn plain(path: &Path) -> Option<String> {
     let names = path.components().filter(|part| *part != Component::CurDir);
     let names = names.map(|part| part.as_os_str().to_str()).collect::<Option<Vec<_>>>()?;
     Some(names.join("/"))
 }
 
-/// The file of a path, as it is asked for: plain, or packed where its name ends so.
+/// The file of a path, and whether the path asks for it compressed.
 fn find(site: PackedSite, path: &Path) -> io::Result<(&'static PackedFile, bool)> {
     let path = plain(path).ok_or(io::ErrorKind::NotFound)?;
     let (path, is_packed) = path.strip_suffix(GZIP).map_or((&*path, false), |path| (path, true));
@@ -63,22 +63,22 @@ fn find(site: PackedSite, path: &Path) -> io::Result<(&'static PackedFile, bool)
 }
 
 /// How large a file is.
-pub fn facts(site: PackedSite, path: &Path) -> io::Result<Facts> {
+pub fn metadata(site: PackedSite, path: &Path) -> io::Result<PackedMetadata> {
     let folder = plain(path).unwrap_or_default();
     let is_within = |file: &PackedFile| {
         Path::new(file.path).ancestors().skip(1).any(|at| at == Path::new(&folder))
     };
     if site.iter().any(is_within) {
-        return Ok(Facts { bytes: 0, is_folder: true, modified: written() });
+        return Ok(PackedMetadata { bytes: 0, is_folder: true, modified: program_modified() });
     }
     let (file, is_packed) = find(site, path)?;
     let bytes = file.bytes.len() as u64;
     let bytes = if is_packed { bytes } else { file.unpacked.unwrap_or(bytes) };
-    Ok(Facts { bytes, is_folder: false, modified: written() })
+    Ok(PackedMetadata { bytes, is_folder: false, modified: program_modified() })
 }
 
 /// The contents of a file.
-pub fn open(site: PackedSite, path: &Path) -> io::Result<Reading> {
+pub fn open(site: PackedSite, path: &Path) -> io::Result<OpenFile> {
     let (file, is_packed) = find(site, path)?;
     let contents = if is_packed || file.unpacked.is_none() {
         Cow::Borrowed(file.bytes)
@@ -87,14 +87,14 @@ pub fn open(site: PackedSite, path: &Path) -> io::Result<Reading> {
         GzDecoder::new(file.bytes).read_to_end(&mut plain)?;
         Cow::Owned(plain)
     };
-    Ok(Reading { contents: Cursor::new(contents) })
+    Ok(OpenFile { contents: Cursor::new(contents) })
 }
 
-fn written() -> Option<SystemTime> {
+fn program_modified() -> Option<SystemTime> {
     std::env::current_exe().ok()?.metadata().ok()?.modified().ok()
 }
 
-impl Reading {
+impl OpenFile {
     /// The whole, as text.
     pub fn text(self) -> io::Result<String> {
         let text = String::from_utf8(self.contents.into_inner().into_owned());
@@ -102,13 +102,13 @@ impl Reading {
     }
 
     /// How large it is.
-    pub fn facts(&self) -> Facts {
+    pub fn metadata(&self) -> PackedMetadata {
         let bytes = self.contents.get_ref().len() as u64;
-        Facts { bytes, is_folder: false, modified: written() }
+        PackedMetadata { bytes, is_folder: false, modified: program_modified() }
     }
 }
 
-impl AsyncRead for Reading {
+impl AsyncRead for OpenFile {
     fn poll_read(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
@@ -118,7 +118,7 @@ impl AsyncRead for Reading {
     }
 }
 
-impl AsyncSeek for Reading {
+impl AsyncSeek for OpenFile {
     fn start_seek(mut self: Pin<&mut Self>, position: io::SeekFrom) -> io::Result<()> {
         Pin::new(&mut self.contents).start_seek(position)
     }
@@ -149,12 +149,12 @@ mod tests {
         assert!(
             ["", "./", "v", "./v"]
                 .iter()
-                .all(|path| facts(SITE, Path::new(path)).unwrap().is_folder)
+                .all(|path| metadata(SITE, Path::new(path)).unwrap().is_folder)
         );
         for absent in ["b.jpg.gz", "a.js", "v", ""] {
             assert_eq!(read(absent).unwrap_err().kind(), io::ErrorKind::NotFound, "{absent}");
         }
-        let bytes = |path: &str| facts(SITE, Path::new(path)).unwrap().bytes;
+        let bytes = |path: &str| metadata(SITE, Path::new(path)).unwrap().bytes;
         assert_eq!((bytes("v/a.js"), bytes("v/a.js.gz"), bytes("b.jpg")), (3, 23, 7));
     }
 }

@@ -1,14 +1,13 @@
 //! The content security policy of each answer.
 //!
-//! A release page carries its policy in itself, with the digests of the scripts that stand in it.
-//! The header repeats that policy and adds the one thing that a page cannot say of itself: who may
-//! frame it, which is any site, so that a lab can be embedded anywhere.
+//! A release page carries its policy in a meta tag, with the digests of its inline scripts. The header repeats that
+//! policy and adds `frame-ancestors`, which a meta tag cannot set. It allows any site, so that a lab can be embedded
+//! anywhere.
 
 use axum::http::HeaderValue;
 
-/// For whatever is no page, above all for workers, which take their policy from their own
-/// headers: scripts and requests of this origin only. Styles may stand in a file, as they do in a
-/// picture that follows the reader's colours.
+/// The policy of everything but pages, above all of workers, which take their policy from their own headers: scripts
+/// and requests of this origin only. Inline styles are allowed, as in a picture that follows the reader's colours.
 pub const STRICT: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
     worker-src 'self'; connect-src 'self'; style-src 'unsafe-inline'; base-uri 'none'; \
     form-action 'none'; frame-ancestors *";

@@ -11,12 +11,12 @@ use tokio::io::{AsyncRead, AsyncSeek, ReadBuf};
 use tower_http::services::fs::{self, Backend, TokioFile};
 
 use super::contained::Contained;
-use super::packed::{self, Facts, PackedSite, Reading};
+use super::packed::{self, OpenFile, PackedMetadata, PackedSite};
 
 /// A folder, or the program itself.
 #[derive(Clone, Debug)]
 pub enum Source {
-    /// A folder out of which nothing leads.
+    /// A folder from which no path can escape.
     Folder(Contained),
     /// Files that are a part of the program.
     Program(PackedSite),
@@ -42,13 +42,13 @@ impl Source {
     }
 }
 
-type Later<T> = Pin<Box<dyn Future<Output = io::Result<T>> + Send>>;
+type IoFuture<T> = Pin<Box<dyn Future<Output = io::Result<T>> + Send>>;
 
 impl Backend for Source {
     type File = File;
-    type Metadata = About;
-    type OpenFuture = Later<File>;
-    type MetadataFuture = Later<About>;
+    type Metadata = FileMetadata;
+    type OpenFuture = IoFuture<File>;
+    type MetadataFuture = IoFuture<FileMetadata>;
 
     fn open(&self, path: PathBuf) -> Self::OpenFuture {
         let source = self.clone();
@@ -64,8 +64,8 @@ impl Backend for Source {
         let source = self.clone();
         Box::pin(async move {
             Ok(match source {
-                Self::Folder(folder) => About::Folder(folder.metadata(path).await?),
-                Self::Program(site) => About::Program(packed::facts(site, &path)?),
+                Self::Folder(folder) => FileMetadata::Folder(folder.metadata(path).await?),
+                Self::Program(site) => FileMetadata::Program(packed::metadata(site, &path)?),
             })
         })
     }
@@ -77,51 +77,51 @@ pub enum File {
     /// One of a folder.
     Folder(TokioFile),
     /// One of the program.
-    Program(Reading),
+    Program(OpenFile),
 }
 
-/// What is known of a file.
+/// A file's metadata.
 #[derive(Debug)]
-pub enum About {
+pub enum FileMetadata {
     /// One of a folder.
     Folder(Metadata),
     /// One of the program.
-    Program(Facts),
+    Program(PackedMetadata),
 }
 
 impl fs::File for File {
-    type Metadata = About;
-    type MetadataFuture<'a> = Pin<Box<dyn Future<Output = io::Result<About>> + Send + 'a>>;
+    type Metadata = FileMetadata;
+    type MetadataFuture<'a> = Pin<Box<dyn Future<Output = io::Result<FileMetadata>> + Send + 'a>>;
 
     fn metadata(&self) -> Self::MetadataFuture<'_> {
         Box::pin(async move {
             Ok(match self {
-                Self::Folder(file) => About::Folder(file.metadata().await?),
-                Self::Program(file) => About::Program(file.facts()),
+                Self::Folder(file) => FileMetadata::Folder(file.metadata().await?),
+                Self::Program(file) => FileMetadata::Program(file.metadata()),
             })
         })
     }
 }
 
-impl fs::Metadata for About {
+impl fs::Metadata for FileMetadata {
     fn is_dir(&self) -> bool {
         match self {
-            Self::Folder(about) => about.is_dir(),
-            Self::Program(about) => about.is_folder,
+            Self::Folder(metadata) => metadata.is_dir(),
+            Self::Program(metadata) => metadata.is_folder,
         }
     }
 
     fn modified(&self) -> io::Result<SystemTime> {
         match self {
-            Self::Folder(about) => about.modified(),
-            Self::Program(about) => about.modified.ok_or(io::ErrorKind::Unsupported.into()),
+            Self::Folder(metadata) => metadata.modified(),
+            Self::Program(metadata) => metadata.modified.ok_or(io::ErrorKind::Unsupported.into()),
         }
     }
 
     fn len(&self) -> u64 {
         match self {
-            Self::Folder(about) => about.len(),
-            Self::Program(about) => about.bytes,
+            Self::Folder(metadata) => metadata.len(),
+            Self::Program(metadata) => metadata.bytes,
         }
     }
 }

@@ -8,13 +8,13 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use axum::http::StatusCode;
 use thiserror::Error;
 
-/// Why there is no place.
+/// Which limit is reached.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 pub enum Full {
-    /// Everywhere.
+    /// The limit of the whole server.
     #[error("too many WebSockets are open: try again later")]
     Server,
-    /// For this address.
+    /// The limit of this address.
     #[error("too many WebSockets are open from this address: close one first")]
     Address,
 }
@@ -29,9 +29,9 @@ impl Full {
     }
 }
 
-/// Places for WebSockets.
+/// Permits, limited in total and for each address.
 #[derive(Debug, Clone)]
-pub struct Addresses {
+pub struct AddressLimiter {
     taken: Arc<Mutex<Taken>>,
     most: usize,
     most_each: usize,
@@ -43,26 +43,26 @@ struct Taken {
     by: HashMap<IpAddr, usize>,
 }
 
-/// A place that is taken, until this value ends.
+/// A permit, which is released when it is dropped.
 #[derive(Debug)]
-pub struct Place {
+pub struct Permit {
     taken: Arc<Mutex<Taken>>,
-    /// What counts as the address that it was taken for.
+    /// The address that it counts for; for IPv6, the /64 network.
     pub network: IpAddr,
 }
 
-impl Addresses {
-    /// So many places, and so many for each address.
+impl AddressLimiter {
+    /// At most `most` permits in total, and `most_each` for each address.
     pub fn new(most: usize, most_each: usize) -> Self {
         Self { taken: Arc::default(), most, most_each }
     }
 
-    /// Takes a place.
+    /// Takes a permit.
     ///
     /// # Errors
     ///
-    /// When there is none.
-    pub fn take(&self, address: IpAddr) -> Result<Place, Full> {
+    /// If a limit is reached.
+    pub fn take(&self, address: IpAddr) -> Result<Permit, Full> {
         let network = network(address);
         let mut taken = lock(&self.taken);
         if taken.all >= self.most {
@@ -74,11 +74,11 @@ impl Addresses {
         }
         *of_address += 1;
         taken.all += 1;
-        Ok(Place { taken: Arc::clone(&self.taken), network })
+        Ok(Permit { taken: Arc::clone(&self.taken), network })
     }
 }
 
-impl Drop for Place {
+impl Drop for Permit {
     fn drop(&mut self) {
         let mut taken = lock(&self.taken);
         taken.all -= 1;
@@ -91,7 +91,7 @@ impl Drop for Place {
     }
 }
 
-/// What counts as one address: a household has a whole network of version 6, of 64 bits.
+/// What counts as one address. With IPv6, a household has a whole /64 network.
 fn network(address: IpAddr) -> IpAddr {
     match address {
         IpAddr::V4(_) => address,
@@ -102,7 +102,7 @@ fn network(address: IpAddr) -> IpAddr {
     }
 }
 
-/// Counting is whole after every statement, so a panic elsewhere has left nothing half done.
+/// Ignores poisoning, because no panic can leave the counts inconsistent.
 fn lock(taken: &Mutex<Taken>) -> MutexGuard<'_, Taken> {
     taken.lock().unwrap_or_else(PoisonError::into_inner)
 }
@@ -113,7 +113,7 @@ mod tests {
 
     #[test]
     fn places_are_counted_in_all_and_for_each_network() {
-        let places = Addresses::new(3, 2);
+        let places = AddressLimiter::new(3, 2);
         let take = |address: &str| places.take(address.parse().unwrap());
         let first = take("2001:db8::1").unwrap();
         let second = take("2001:db8::2").unwrap();

@@ -1,4 +1,4 @@
-//! `/ws/clock`: a server that speaks first, and without being asked. It says the time every second.
+//! `/ws/clock`: server push. It sends the time every second, without a request.
 
 use std::time::{Duration, SystemTime};
 

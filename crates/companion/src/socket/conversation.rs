@@ -21,12 +21,12 @@ use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
 use super::limits::SocketLimits;
 use crate::accept::Wire;
 
-/// What a connection reads at once. Most wait most of the time, each with such a buffer.
+/// The size of the read buffer. It is small, because each of many idle connections has one.
 const READ_BYTES: usize = 2 * 1024;
 /// What the system buffers for one client, in addition to the server. Without this limit it would hold
 /// megabytes for each slow one.
 const SEND_BYTES: usize = 64 * 1024;
-/// What is gathered before it is written: whatever waits for one reader goes out together.
+/// The size of the write buffer, in which the frames for one client are batched.
 const WRITE_BYTES: usize = 16 * 1024;
 /// The longest reason that fits into a close frame (RFC 6455, section 5.5: 125 bytes with the code).
 const REASON_BYTES: usize = 123;
@@ -54,7 +54,7 @@ pub struct Socket {
 }
 
 impl Socket {
-    /// Takes a connection that is a WebSocket from here on. `None` when it is none of the server's.
+    /// Wraps an upgraded connection. `None` if it is not one that this server has accepted.
     pub async fn new(
         upgraded: Upgraded,
         limits: &SocketLimits,
@@ -93,7 +93,7 @@ impl Socket {
         loop {
             tokio::select! {
                 received = self.stream.next() => {
-                    let message = received.ok_or(None)?.map_err(|error| fault(&error))?;
+                    let message = received.ok_or(None)?.map_err(|error| close_reason_for(&error))?;
                     self.is_alive = true;
                     match message {
                         Message::Text(text) => return Ok(Received::Text(text)),
@@ -163,8 +163,8 @@ impl Socket {
             Ok(()) | Err(Error::ConnectionClosed | Error::AlreadyClosed) => {}
             Err(_) => return Ok(()),
         }
-        // What is still on its way here has to be taken, or the system answers it with a reset, and
-        // the client never reads the close frame.
+        // Read all incoming data. Otherwise the system answers it with a reset, and the client never reads the close
+        // frame.
         while let Some(Ok(_)) = self.stream.next().await {}
         let io = self.stream.get_mut();
         io.shutdown().await?;
@@ -174,9 +174,8 @@ impl Socket {
     }
 }
 
-/// What a connection is closed with when it cannot be understood (RFC 6455, section 7.4.1). `None`
-/// where the client is gone.
-fn fault(error: &Error) -> Option<CloseReason> {
+/// The close reason for a read error (RFC 6455, section 7.4.1). `None` if the client is gone.
+fn close_reason_for(error: &Error) -> Option<CloseReason> {
     let (code, why) = match error {
         Error::Capacity(CapacityError::MessageTooLong { max_size, .. }) => {
             (CloseCode::Size, format!("a message may have at most {max_size} bytes").into())
@@ -196,10 +195,10 @@ mod tests {
     #[test]
     fn faults_have_the_codes_of_the_standard() {
         let long = CapacityError::MessageTooLong { size: 9, max_size: 8 };
-        assert_eq!(fault(&Error::Capacity(long)).map(|(code, _)| code), Some(1009));
-        assert_eq!(fault(&Error::Utf8(String::new())).map(|(code, _)| code), Some(1007));
+        assert_eq!(close_reason_for(&Error::Capacity(long)).map(|(code, _)| code), Some(1009));
+        assert_eq!(close_reason_for(&Error::Utf8(String::new())).map(|(code, _)| code), Some(1007));
         let unmasked = Error::Protocol(ProtocolError::UnmaskedFrameFromClient);
-        assert_eq!(fault(&unmasked).map(|(code, _)| code), Some(1002));
-        assert_eq!(fault(&Error::ConnectionClosed), None);
+        assert_eq!(close_reason_for(&unmasked).map(|(code, _)| code), Some(1002));
+        assert_eq!(close_reason_for(&Error::ConnectionClosed), None);
     }
 }

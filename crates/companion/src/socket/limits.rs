@@ -87,8 +87,8 @@ pub struct SocketLimits {
 }
 
 impl SocketLimits {
-    /// Has the system allow as many open files as it does at most, since each connection is one, and
-    /// says so where that is too few for the WebSockets that there may be.
+    /// Raises the limit of open files to its maximum, because each connection is a file. Warns if that is too low for
+    /// the configured number of WebSockets.
     pub fn open_files(&self) {
         let wanted = self.sockets_max as u64 + OTHER_FILES;
         match rlimit::increase_nofile_limit(u64::MAX) {

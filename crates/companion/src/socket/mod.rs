@@ -1,7 +1,7 @@
 //! WebSockets: which requests become one, how many there may be, and how each is kept alive and ended.
 //!
-//! An upgrade is judged by [`ws_protocol::handshake`], the text that the lab of WebSockets shows;
-//! frames are read and written by tungstenite.
+//! [`ws_protocol::handshake`] checks an upgrade; the lab of WebSockets shows that same code. tungstenite reads and
+//! writes the frames.
 
 mod addresses;
 mod clock;
@@ -25,14 +25,14 @@ use crate::metrics::Metrics;
 use crate::open::Open;
 use crate::proxies::Proxies;
 
-pub use addresses::{Addresses, Place};
+pub use addresses::{AddressLimiter, Permit};
 pub use clock::clock;
 pub use conversation::{CloseReason, Received, Socket};
 pub use echo::echo;
 pub use limits::SocketLimits;
 pub use origins::Origins;
 
-/// Who has sent a request: the other end of its connection.
+/// The remote address of a request's connection.
 #[derive(Debug, Clone, Copy)]
 pub struct Peer(pub SocketAddr);
 
@@ -45,17 +45,17 @@ struct Shared {
     limits: SocketLimits,
     proxies: Proxies,
     origins: Origins,
-    addresses: Addresses,
+    addresses: AddressLimiter,
     open: Open,
     metrics: Metrics,
 }
 
-/// Who stands at the other end of a WebSocket.
+/// The client of a WebSocket.
 #[derive(Debug)]
-pub struct Caller(Place);
+pub struct Caller(Permit);
 
 impl Caller {
-    /// What counts as their address, or as that which a trusted proxy tells.
+    /// The client's address, as the connection or a trusted proxy gives it; for IPv6, its /64 network.
     pub fn network(&self) -> IpAddr {
         self.0.network
     }
@@ -65,15 +65,19 @@ impl Sockets {
     /// WebSockets within these limits.
     pub fn new(limits: SocketLimits, proxies: Proxies, open: Open, metrics: Metrics) -> Self {
         let origins = Origins::new(limits.allow_origin.clone());
-        let addresses = Addresses::new(limits.sockets_max, limits.sockets_per_address);
+        let addresses = AddressLimiter::new(limits.sockets_max, limits.sockets_per_address);
         Self(Arc::new(Shared { limits, proxies, origins, addresses, open, metrics }))
     }
 
-    /// Answers a request for a WebSocket, and holds the conversation once it is one.
-    pub fn upgrade<Talk, Talking>(&self, mut request: Request, talk: Talk) -> Response<Body>
+    /// Answers a request for a WebSocket, and runs `handler` once the connection is upgraded.
+    pub fn upgrade<Handler, Session>(
+        &self,
+        mut request: Request,
+        handler: Handler,
+    ) -> Response<Body>
     where
-        Talk: FnOnce(Socket, Caller) -> Talking + Send + 'static,
-        Talking: Future<Output = ()> + Send,
+        Handler: FnOnce(Socket, Caller) -> Session + Send + 'static,
+        Session: Future<Output = ()> + Send,
     {
         let shared = Arc::clone(&self.0);
         let headers: Vec<_> = request
@@ -87,14 +91,14 @@ impl Sockets {
                 Ok(accepted) => accepted,
                 Err(refusal) => return refused(refusal),
             };
-        if let Err(why) = shared.origins.judge(request.headers()) {
+        if let Err(why) = shared.origins.check(request.headers()) {
             return plain(StatusCode::FORBIDDEN, &why);
         }
         let Some(address) = self.address_of(&request) else {
             return plain(StatusCode::INTERNAL_SERVER_ERROR, "the connection has no address");
         };
-        let place = match shared.addresses.take(address) {
-            Ok(place) => place,
+        let permit = match shared.addresses.take(address) {
+            Ok(permit) => permit,
             Err(full) => {
                 let mut response = plain(full.status(), &full.to_string());
                 response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from_static("10"));
@@ -104,21 +108,21 @@ impl Sockets {
         let upgrade = hyper::upgrade::on(&mut request);
         let tasks = shared.open.tasks.clone();
         tasks.spawn(async move {
-            let talking = async {
+            let session = async {
                 if let Some(socket) = shared.socket(upgrade).await {
                     let _counted = shared.metrics.socket();
-                    talk(socket, Caller(place)).await;
+                    handler(socket, Caller(permit)).await;
                 }
             };
             tokio::select! {
-                () = talking => {}
-                () = shared.overdue() => tracing::debug!("closed a WebSocket that took too long"),
+                () = session => {}
+                () = shared.shutdown_deadline() => tracing::debug!("closed a WebSocket that took too long"),
             }
         });
         switching(&accepted.accept)
     }
 
-    /// Whose request it is. Behind a proxy of one's own every connection is the proxy's.
+    /// The client's address. Behind a trusted proxy it comes from the proxy's headers.
     fn address_of(&self, request: &Request) -> Option<IpAddr> {
         let Peer(peer) = request.extensions().get()?;
         self.0.proxies.route(peer.ip(), &Map(request.headers())).first().copied()
@@ -126,9 +130,9 @@ impl Sockets {
 }
 
 impl Shared {
-    /// Waits until the server has been stopping for so long that every conversation is to be over:
-    /// a client that does not read could hold it up for as long as a write may take.
-    async fn overdue(&self) {
+    /// Completes one close timeout after shutdown begins. Without this limit, a client that does not read could delay
+    /// the shutdown by a whole write timeout.
+    async fn shutdown_deadline(&self) {
         self.open.stop.cancelled().await;
         sleep(self.limits.close_timeout).await;
     }
@@ -146,7 +150,7 @@ impl Shared {
     }
 }
 
-/// 101, from where on the connection is a WebSocket.
+/// The 101 response, after which the connection is a WebSocket.
 fn switching(accept: &str) -> Response<Body> {
     let mut response = Response::new(Body::empty());
     *response.status_mut() = StatusCode::SWITCHING_PROTOCOLS;
@@ -178,7 +182,7 @@ fn refused(refusal: Refusal) -> Response<Body> {
     response
 }
 
-/// A sentence for a person who looks.
+/// An error response in plain text.
 fn plain(status: StatusCode, why: &str) -> Response<Body> {
     let mut response = Response::new(Body::from(format!("{why}\n")));
     *response.status_mut() = status;

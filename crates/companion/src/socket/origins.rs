@@ -1,9 +1,8 @@
 //! Which pages may open a WebSocket here.
 //!
-//! A browser lets every page of the web connect to every WebSocket, with the reader's address and from
-//! within their network, and says in `Origin` which page it is (RFC 6455, section 10.2). So the
-//! server has to look. Programs that are no browsers send what they like, or nothing: this protects
-//! readers, not the server.
+//! A browser lets any page connect to any WebSocket, from its user's address and inside the user's network. It names
+//! the page in `Origin` (RFC 6455, section 10.2), so the server has to check that. Other programs can send any value,
+//! or none. So this check protects users, not the server.
 
 use axum::http::{HeaderMap, header};
 use url::Url;
@@ -19,7 +18,7 @@ pub struct Origins {
 }
 
 impl Origins {
-    /// Allows these, as [`origin`] has read them, beside the page that is served here.
+    /// Allows these origins, as [`origin`] has parsed them, and the page that this server serves.
     pub fn new(allowed: Vec<String>) -> Self {
         Self { allowed }
     }
@@ -29,7 +28,7 @@ impl Origins {
     /// # Errors
     ///
     /// Why not, and what would allow it.
-    pub fn judge(&self, headers: &HeaderMap) -> Result<(), String> {
+    pub fn check(&self, headers: &HeaderMap) -> Result<(), String> {
         let Some(origin) = headers.get(header::ORIGIN) else { return Ok(()) };
         let origin = origin.to_str().unwrap_or_default();
         let host = headers.get(header::HOST).and_then(|host| host.to_str().ok());
@@ -47,8 +46,8 @@ impl Origins {
         Err(format!("pages of {origin:?} may not use this companion; {advice}"))
     }
 
-    /// Whether a request names a host by which this server is known. Browsers do not say the origin of
-    /// a page that reads from where it came from; its host they do.
+    /// Whether a request names a host by which this server is known. Browsers omit `Origin` from a same-origin read,
+    /// but they send `Host`.
     pub fn is_known_host(&self, headers: &HeaderMap) -> bool {
         let host = headers.get(header::HOST).map(|host| host.to_str().unwrap_or_default());
         host.is_none_or(|host| {
@@ -114,29 +113,29 @@ mod tests {
 
     use super::*;
 
-    fn judge(origin: &str, host: &str) -> bool {
+    fn check(origin: &str, host: &str) -> bool {
         let mut headers = HeaderMap::new();
         headers.insert(header::ORIGIN, origin.parse().unwrap());
         headers.insert(header::HOST, host.parse().unwrap());
-        Origins::new(vec!["https://example.org".to_owned()]).judge(&headers).is_ok()
+        Origins::new(vec!["https://example.org".to_owned()]).check(&headers).is_ok()
     }
 
     #[test]
     fn pages_of_this_server_and_those_that_are_named_may_connect() {
-        assert!(judge("http://127.0.0.1:3000", "127.0.0.1:3000"));
-        assert!(judge("http://localhost:3000", "localhost:3000"));
-        assert!(judge("http://[::1]:3000", "[::1]:3000"));
-        assert!(judge("https://example.org", "127.0.0.1:3000"));
-        assert!(Origins::new(Vec::new()).judge(&HeaderMap::new()).is_ok());
+        assert!(check("http://127.0.0.1:3000", "127.0.0.1:3000"));
+        assert!(check("http://localhost:3000", "localhost:3000"));
+        assert!(check("http://[::1]:3000", "[::1]:3000"));
+        assert!(check("https://example.org", "127.0.0.1:3000"));
+        assert!(Origins::new(Vec::new()).check(&HeaderMap::new()).is_ok());
     }
 
     #[test]
     fn strange_pages_may_not_even_where_a_name_of_theirs_leads_here() {
-        assert!(!judge("http://evil.example", "127.0.0.1:3000"));
-        assert!(!judge("http://evil.example:3000", "evil.example:3000"));
-        assert!(!judge("http://127.0.0.1:8080", "127.0.0.1:3000"));
-        assert!(!judge("null", "127.0.0.1:3000"));
-        assert!(!judge("http://example.org", "127.0.0.1:3000"));
+        assert!(!check("http://evil.example", "127.0.0.1:3000"));
+        assert!(!check("http://evil.example:3000", "evil.example:3000"));
+        assert!(!check("http://127.0.0.1:8080", "127.0.0.1:3000"));
+        assert!(!check("null", "127.0.0.1:3000"));
+        assert!(!check("http://example.org", "127.0.0.1:3000"));
     }
 
     #[test]
@@ -183,9 +182,9 @@ mod tests {
             ("a b", false),
         ] {
             let headers = HeaderMap::from_iter([(header::ORIGIN, HeaderValue::from_static(sent))]);
-            let refusal = Origins::new(Vec::new()).judge(&headers).unwrap_err();
+            let refusal = Origins::new(Vec::new()).check(&headers).unwrap_err();
             assert_eq!(refusal.contains("--allow-origin"), works, "{refusal}");
-            assert_eq!(Origins::new(Vec::from_iter(origin(sent))).judge(&headers).is_ok(), works);
+            assert_eq!(Origins::new(Vec::from_iter(origin(sent))).check(&headers).is_ok(), works);
         }
     }
 
@@ -199,7 +198,7 @@ mod tests {
             headers.insert(header::HOST, HeaderValue::from_static("127.0.0.1:3000"));
             let is_own = origin == "http://127.0.0.1:3000" || origin == "https://127.0.0.1:3000";
             headers.insert(header::ORIGIN, origin);
-            assert_eq!(origins.judge(&headers).is_ok(), is_own);
+            assert_eq!(origins.check(&headers).is_ok(), is_own);
         });
     }
 }

@@ -1,10 +1,10 @@
 //! The one task that runs a room.
 //!
-//! It takes the members' messages in the order in which they come, has them stored batch by batch,
-//! and broadcasts what is stored. While one batch is on its way to the store, the next gathers.
+//! It takes the members' messages in the order of their arrival, stores them in batches, and broadcasts what is stored.
+//! While one batch is being stored, the next one accumulates.
 
-mod others;
 mod past;
+mod remote;
 mod storing;
 #[cfg(test)]
 mod tests;
@@ -24,9 +24,9 @@ use super::hub::Hub;
 use super::mailbox::{Mailbox, frame};
 use super::presence::RemotePresence;
 use super::store::News;
-use crate::metrics::{Counted, Refused, Why};
-use crate::socket::Place;
-use others::{PRESENCE_INTERVALS, listen};
+use crate::metrics::{GaugeGuard, Refused, Why};
+use crate::socket::Permit;
+use remote::{PRESENCE_INTERVALS, listen};
 use storing::{Arrival, StoreCall, open, store_reply};
 
 /// The latest messages that a new member receives.
@@ -35,21 +35,21 @@ const LATEST: usize = 50;
 /// answers again. It fits into the send queue of every client that keeps up, and the room holds it for
 /// the others, unless flags say otherwise.
 const WAITING: Retention = Retention { entries: 1_000, bytes: 512 * 1024 };
-/// What is asked of a room between two looks at its store.
-const TOGETHER: usize = 256;
-/// Older messages that are sent at once.
-const PAST: u32 = 100;
+/// The most commands that a room handles between two calls to its store.
+const COMMAND_BATCH: usize = 256;
+/// The most messages in one page of history.
+const HISTORY_PAGE_MAX: u32 = 100;
 /// How long an empty room stays open at least.
 const LINGER: Duration = Duration::from_secs(60);
 
 /// A person who wants to join a room.
 #[derive(Debug)]
 pub struct Joiner {
-    /// What they are known by.
+    /// The member's public id.
     pub who: Id,
     /// The number of their connection.
     pub number: u64,
-    /// What they are called.
+    /// The display name.
     pub name: Name,
     /// The send queue of their connection.
     pub mailbox: Arc<Mailbox>,
@@ -59,11 +59,11 @@ pub struct Joiner {
 /// has joined over another connection since. A non-member gets a refusal in `mailbox`.
 #[derive(Debug)]
 pub enum Command {
-    /// To be a member.
+    /// Join the room.
     Join { joiner: Joiner, after: Option<Position> },
-    /// To be none any more.
+    /// Leave the room.
     Leave { who: Id, number: u64 },
-    /// To say something.
+    /// Send a message.
     Say {
         who: Id,
         number: u64,
@@ -72,9 +72,9 @@ pub enum Command {
         since: Option<Position>,
         text: Text,
     },
-    /// To let the others know that something is being written.
+    /// Show the others that the member is typing.
     Typing { who: Id, number: u64, mailbox: Arc<Mailbox> },
-    /// To receive older messages.
+    /// Get older messages.
     Past { who: Id, number: u64, mailbox: Arc<Mailbox>, before: u64, most: u32 },
 }
 
@@ -85,57 +85,56 @@ struct Task {
     members: HashMap<Id, Joiner>,
     /// Who is in the room at other companions, where there are such.
     remote: RemotePresence,
-    /// Who is let in when the store has said what is new.
+    /// Clients that are admitted once the room has caught up with the store.
     arriving: Vec<Arrival>,
     /// Members whose join has not come back from the channel yet. What other companions published
     /// about them until then is older.
     joining: HashSet<Id>,
     /// When this companion next publishes its members.
     publish_at: Instant,
-    /// Whether the stream may go on where this room does not know of it.
+    /// Whether the store may have entries that this room does not know.
     is_behind: bool,
-    /// Whether the stream has turned out to be another one.
-    is_strange: bool,
+    /// Whether the store's stream has diverged from the one that this room knows.
+    has_diverged: bool,
     store_call: Option<StoreCall>,
     /// How long to wait before the next attempt, while the store does not answer.
-    retry: Option<(Duration, Counted)>,
+    retry: Option<(Duration, GaugeGuard)>,
 }
 
-/// Runs a room until it has been empty for a while. It counts for the address that opened it for as
-/// long.
+/// Runs a room until it has been empty for a while. Until then it counts against the address that opened it.
 pub async fn run(
     hub: Arc<Hub>,
     name: RoomName,
-    opener: Place,
+    opener: Permit,
     mut commands: mpsc::Receiver<Command>,
 ) {
-    let _counted = Counted::one(hub.metrics.rooms.clone());
+    let _counted = GaugeGuard::one(hub.metrics.rooms.clone());
     let mut opener = Some(opener);
     let mut news = hub.store.listen(&name);
     let mut arriving = Vec::new();
     let Some(room) = open(&hub, &name, &mut commands, &mut arriving).await else { return };
     let mut task = Task::new(hub, name, room, arriving);
     task.admit(true);
-    task.tell_others(true);
-    let mut asked = Vec::new();
+    task.publish_members(true);
+    let mut batch = Vec::new();
     let mut empty_until = Instant::now() + LINGER;
     loop {
         task.store();
         let is_empty = task.is_empty();
         let has_others = news.is_some();
         tokio::select! {
-            count = commands.recv_many(&mut asked, TOGETHER) => {
+            count = commands.recv_many(&mut batch, COMMAND_BATCH) => {
                 if count == 0 {
                     break;
                 }
-                asked.drain(..).for_each(|command| task.obey(command));
+                batch.drain(..).for_each(|command| task.handle_command(command));
                 empty_until = Instant::now() + LINGER;
             }
             reply = store_reply(&mut task.store_call) => task.on_store_reply(reply),
             notification = listen(&mut news) => task.on_notification(notification),
             () = sleep_until(task.publish_at), if has_others => task.publish_presence(),
             () = sleep_until(empty_until), if is_empty => {
-                // In memory it may stay for the sake of its history.
+                // With a store in memory, the room may stay open to keep its history.
                 drop(opener.take());
                 if task.hub.retire(&task.name, &commands) {
                     return;
@@ -143,20 +142,20 @@ pub async fn run(
                 empty_until = Instant::now() + LINGER;
             }
         }
-        if task.is_strange {
-            task.part();
+        if task.has_diverged {
+            task.disconnect_all();
             let opened = open(&task.hub, &task.name, &mut commands, &mut task.arriving).await;
             let Some(room) = opened else { return };
             task.room = room;
-            task.is_strange = false;
+            task.has_diverged = false;
             task.admit(true);
         }
     }
     // The server stops: what was accepted is stored all the same, though no member is left.
     // Connections that were cut off had no time to leave.
     task.members.clear();
-    task.tell_others(false);
-    while task.room.waits() > 0 && task.retry.is_none() && !task.is_strange {
+    task.publish_members(false);
+    while task.room.waits() > 0 && task.retry.is_none() && !task.has_diverged {
         let reply = store_reply(&mut task.store_call).await;
         task.on_store_reply(reply);
         task.store();
@@ -175,47 +174,47 @@ impl Task {
             joining: HashSet::new(),
             publish_at: Instant::now() + PRESENCE_INTERVALS.0,
             is_behind: false,
-            is_strange: false,
+            has_diverged: false,
             store_call: None,
             retry: None,
         }
     }
 
-    /// Whether nobody is here or about to be, and nothing is to be stored.
+    /// Whether the room has no members, no joining clients and no messages to store.
     fn is_empty(&self) -> bool {
         self.members.is_empty() && self.arriving.is_empty() && self.room.waits() == 0
     }
 
-    fn obey(&mut self, command: Command) {
+    fn handle_command(&mut self, command: Command) {
         match command {
             Command::Join { joiner, after }
                 if after.is_some_and(|after| self.room.is_behind(after))
                     && self.hub.store.is_shared() =>
             {
-                self.arriving.push(Arrival { joiner, after, is_asked: false });
+                self.arriving.push(Arrival { joiner, after, is_store_read: false });
                 self.is_behind = true;
             }
             Command::Join { joiner, after } => self.join(joiner, after),
             Command::Leave { who, number } => self.leave(who, number),
             Command::Say { who, number, mailbox, mine, since, text } => {
                 let Some(member) = self.member(who, number) else {
-                    return self.refuse_stranger(&mailbox, Some(mine));
+                    return self.refuse_non_member(&mailbox, Some(mine));
                 };
                 let said = Content { name: member.name.clone(), text };
                 self.say(&mailbox, Submission { who: who.get(), mine, since, said });
             }
             Command::Typing { who, number, mailbox } => {
                 if self.member(who, number).is_none() {
-                    return self.refuse_stranger(&mailbox, None);
+                    return self.refuse_non_member(&mailbox, None);
                 }
-                self.typing(who);
+                self.broadcast_typing(who);
                 self.hub.store.publish(&self.name, &News::Typing { from: self.hub.name, who });
             }
             Command::Past { who, number, mailbox, before, most } => {
                 if self.member(who, number).is_none() {
-                    return self.refuse_stranger(&mailbox, None);
+                    return self.refuse_non_member(&mailbox, None);
                 }
-                self.past(mailbox, before, most.min(PAST));
+                self.send_history(mailbox, before, most.min(HISTORY_PAGE_MAX));
             }
         }
     }
@@ -243,7 +242,7 @@ impl Task {
                 .publish(&self.name, &News::Joined { from: self.hub.name, who: joiner.who });
             self.joining.insert(joiner.who);
         }
-        self.tell_soon();
+        self.schedule_presence();
         if let Some(old) = old {
             old.mailbox.end(close::REPLACED, "you have joined over another connection");
         } else {
@@ -271,13 +270,13 @@ impl Task {
             self.joining.remove(&who);
             self.hub.metrics.members.dec();
             self.broadcast(&Tell::Left { room: self.name.clone(), who });
-            self.tell_soon();
+            self.schedule_presence();
         }
     }
 
-    fn say(&mut self, mailbox: &Mailbox, say: Submission<Content>) {
-        let mine = say.mine;
-        // In memory it waits for nothing but the others that are said at the same time.
+    fn say(&mut self, mailbox: &Mailbox, submission: Submission<Content>) {
+        let mine = submission.mine;
+        // A store in memory takes each batch at once, so no backlog can build up.
         let is_full = !self.hub.store.is_memory()
             && (self.room.waits() >= WAITING.entries as usize
                 || self.room.waiting_bytes() >= WAITING.bytes as usize);
@@ -293,7 +292,7 @@ impl Task {
                 return self.refuse(mailbox, Some(mine), Refusal::Full, text);
             }
         };
-        match self.room.take(say, id) {
+        match self.room.take(submission, id) {
             SubmitOutcome::Waits => {}
             SubmitOutcome::Stored(at) => {
                 self.hub.metrics.recognised.inc();
@@ -310,7 +309,7 @@ impl Task {
 
     /// The stream has lost messages that members have received. They have to join again, and learn then
     /// where it continues for each.
-    fn part(&mut self) {
+    fn disconnect_all(&mut self) {
         tracing::error!(room = %self.name, "the latest messages are lost; all members join again");
         self.joining.clear();
         for (_, member) in self.members.drain() {
@@ -319,19 +318,19 @@ impl Task {
         }
     }
 
-    fn broadcast(&self, tell: &Tell) {
+    fn broadcast(&self, message: &Tell) {
         if self.members.is_empty() {
             return;
         }
-        let frame = frame(tell);
+        let frame = frame(message);
         for member in self.members.values() {
             // A member whose mailbox is full is disconnected by the mailbox.
             member.mailbox.put(frame.clone());
         }
     }
 
-    /// Refuses a client that the room has refused, or not let in yet.
-    fn refuse_stranger(&self, mailbox: &Mailbox, mine: Option<u64>) {
+    /// Refuses a request of a client that is not a member.
+    fn refuse_non_member(&self, mailbox: &Mailbox, mine: Option<u64>) {
         self.refuse(mailbox, mine, Refusal::NotJoined, "join the room first".to_owned());
     }
 

@@ -1,4 +1,4 @@
-//! A room's dealings with the store: batch by batch, and again and again where it does not answer.
+//! A room's calls to the store: it appends batches, and retries with backoff.
 
 use std::pin::{Pin, pin};
 use std::sync::Arc;
@@ -16,30 +16,30 @@ use crate::chat::hub::Hub;
 use crate::chat::mailbox::Mailbox;
 use crate::chat::store::{Batch, Opened, StoreError, Stored};
 use crate::chat::welcome::SAID_MAX;
-use crate::metrics::Counted;
+use crate::metrics::GaugeGuard;
 
-/// Between two attempts at a store that does not answer: the first, and the longest.
+/// The backoff after a failed call to the store: the first delay, and the longest.
 const RETRY: (Duration, Duration) = (Duration::from_millis(100), Duration::from_secs(5));
 
 /// A call to the store that is under way.
 pub type StoreCall = Pin<Box<dyn Future<Output = StoreReply> + Send>>;
 
-/// The end of such a call.
+/// The result of such a call.
 pub enum StoreReply {
     /// What became of a batch.
     Stored(Vec<Entry<Content>>, Result<Stored, StoreError>),
     /// It is time to try again.
-    Again,
+    Retry,
 }
 
 /// A person who is let in when the store has answered.
 pub struct Arrival {
-    /// Who.
+    /// The client.
     pub joiner: Joiner,
     /// Up to where they have received messages, which may be more than the room knows.
     pub after: Option<Position>,
-    /// Whether the store has been asked since they came.
-    pub is_asked: bool,
+    /// Whether a read of the store has begun since the client came.
+    pub is_store_read: bool,
 }
 
 /// Loads a room from the store, however long it takes; `None` if the server stops first. Clients
@@ -53,7 +53,7 @@ pub async fn open(
     let mut wait = RETRY.0;
     let mut waiting = None;
     loop {
-        ask_for(arriving);
+        mark_store_read(arriving);
         let error = match hub.store.room(name).await {
             Ok(Opened { floor, entries }) => {
                 let mut room = Room::new(hub.limits.hold(), floor);
@@ -71,20 +71,20 @@ pub async fn open(
             Err(error) => error,
         };
         tracing::warn!(%error, room = %name, "could not open a room; trying again");
-        waiting.get_or_insert_with(|| Counted::one(hub.metrics.waiting.clone()));
+        waiting.get_or_insert_with(|| GaugeGuard::one(hub.metrics.waiting.clone()));
         let mut again = pin!(sleep(wait));
         loop {
             tokio::select! {
                 () = &mut again => break,
-                command = commands.recv() => put_off(hub, name, command?, arriving),
+                command = commands.recv() => handle_while_loading(hub, name, command?, arriving),
             }
         }
         wait = (2 * wait).min(RETRY.1);
     }
 }
 
-/// Takes a command for a room that is not open.
-fn put_off(hub: &Hub, name: &RoomName, command: Command, arriving: &mut Vec<Arrival>) {
+/// Handles a command while the room is not loaded yet.
+fn handle_while_loading(hub: &Hub, name: &RoomName, command: Command, arriving: &mut Vec<Arrival>) {
     let refuse = |mailbox: &Mailbox, mine| {
         let text = "the room cannot be opened yet: try again later".to_owned();
         refuse(hub, name, mailbox, mine, Refusal::Full, text);
@@ -92,7 +92,7 @@ fn put_off(hub: &Hub, name: &RoomName, command: Command, arriving: &mut Vec<Arri
     match command {
         Command::Join { joiner, after } => {
             joiner.mailbox.send(&Tell::Waiting { room: name.clone(), waiting: true });
-            arriving.push(Arrival { joiner, after, is_asked: false });
+            arriving.push(Arrival { joiner, after, is_store_read: false });
         }
         Command::Leave { number, .. } => arriving.retain(|one| one.joiner.number != number),
         Command::Say { mailbox, mine, .. } => refuse(&mailbox, Some(mine)),
@@ -102,8 +102,8 @@ fn put_off(hub: &Hub, name: &RoomName, command: Command, arriving: &mut Vec<Arri
 }
 
 /// Notes that the store is about to be read. All that these clients have received is stored by now.
-fn ask_for(arriving: &mut [Arrival]) {
-    arriving.iter_mut().for_each(|one| one.is_asked = true);
+fn mark_store_read(arriving: &mut [Arrival]) {
+    arriving.iter_mut().for_each(|one| one.is_store_read = true);
 }
 
 /// Waits for the call that is under way; for ever if there is none.
@@ -119,7 +119,7 @@ pub async fn store_reply(store_call: &mut Option<StoreCall>) -> StoreReply {
 }
 
 impl Task {
-    /// Sends what waits to the store, unless something is on its way there.
+    /// Sends the pending messages to the store, unless a call is in progress.
     pub(super) fn store(&mut self) {
         if self.store_call.is_some() || (self.room.waits() == 0 && !self.is_behind) {
             return;
@@ -133,7 +133,7 @@ impl Task {
         }
         let hub = Arc::clone(&self.hub);
         let batch = Batch { room: self.name.clone(), after: self.room.tail(), entries };
-        ask_for(&mut self.arriving);
+        mark_store_read(&mut self.arriving);
         self.store_call = Some(Box::pin(async move {
             let start = Instant::now();
             let stored = hub.store.append(&batch).await;
@@ -146,9 +146,9 @@ impl Task {
         let StoreReply::Stored(entries, stored) = reply else { return };
         let stored = match stored {
             Ok(stored) => stored,
-            Err(error) => return self.try_again(&error),
+            Err(error) => return self.schedule_retry(&error),
         };
-        self.wait(false);
+        self.set_waiting(false);
         match stored {
             Stored::Whole => {
                 self.hub.metrics.stored.inc_by(entries.len() as u64);
@@ -156,27 +156,27 @@ impl Task {
                 self.admit(true);
             }
             Stored::Behind(newer) => {
-                // The store tells as much at once as a room holds.
+                // One read returns at most as many entries as a room holds.
                 let is_all = newer.len() < self.hub.limits.held_messages as usize;
                 self.learn(newer);
                 self.admit(is_all);
             }
-            Stored::Elsewhere => self.is_strange = true,
+            Stored::Diverged => self.has_diverged = true,
         }
     }
 
-    /// The store does not answer.
-    fn try_again(&mut self, error: &StoreError) {
+    /// Schedules a retry after a failed call.
+    fn schedule_retry(&mut self, error: &StoreError) {
         tracing::warn!(%error, room = %self.name, "messages wait: the store does not answer");
         for one in &self.arriving {
             one.joiner.mailbox.send(&Tell::Waiting { room: self.name.clone(), waiting: true });
         }
         self.is_behind = true;
-        self.wait(true);
+        self.set_waiting(true);
         let wait = self.retry.as_ref().map_or(RETRY.0, |(wait, _)| *wait);
         self.store_call = Some(Box::pin(async move {
             sleep(wait).await;
-            StoreReply::Again
+            StoreReply::Retry
         }));
     }
 
@@ -186,7 +186,8 @@ impl Task {
     pub(super) fn admit(&mut self, is_all: bool) {
         let room = &self.room;
         let is_known = |after| !room.is_behind(after);
-        let ready = |one: &mut Arrival| is_all && one.is_asked || one.after.is_none_or(is_known);
+        let ready =
+            |one: &mut Arrival| is_all && one.is_store_read || one.after.is_none_or(is_known);
         let ready: Vec<_> = self.arriving.extract_if(.., ready).collect();
         for Arrival { joiner, after, .. } in ready {
             self.join(joiner, after);
@@ -194,12 +195,12 @@ impl Task {
         self.is_behind |= !self.arriving.is_empty();
     }
 
-    /// Says whether the store answers, when that has changed.
-    pub(super) fn wait(&mut self, waiting: bool) {
+    /// Updates the backoff, and notifies the members if the store has failed or recovered.
+    pub(super) fn set_waiting(&mut self, waiting: bool) {
         let was_waiting = self.retry.is_some();
         self.retry = waiting.then(|| match self.retry.take() {
             Some((wait, counted)) => ((2 * wait).min(RETRY.1), counted),
-            None => (RETRY.0, Counted::one(self.hub.metrics.waiting.clone())),
+            None => (RETRY.0, GaugeGuard::one(self.hub.metrics.waiting.clone())),
         });
         if waiting != was_waiting {
             self.broadcast(&Tell::Waiting { room: self.name.clone(), waiting });
@@ -208,7 +209,7 @@ impl Task {
 
     /// Adds stored entries to the room, and broadcasts the new ones.
     pub(super) fn learn(&mut self, entries: Vec<Entry<Content>>) {
-        let mut told = Vec::new();
+        let mut new_messages = Vec::new();
         for entry in entries {
             let learnt = self.room.learn(entry.clone());
             self.is_behind |= learnt == LearnOutcome::Early;
@@ -218,10 +219,10 @@ impl Task {
                     let (room, mine, at) = (self.name.clone(), entry.mine, entry.at);
                     author.mailbox.send(&Tell::Stored { room, mine, at });
                 }
-                told.push(Said::from(&entry));
+                new_messages.push(Said::from(&entry));
             }
         }
-        for said in told.chunks(SAID_MAX) {
+        for said in new_messages.chunks(SAID_MAX) {
             self.broadcast(&Tell::Said { room: self.name.clone(), said: said.to_vec() });
             self.hub.metrics.delivered.inc_by((said.len() * self.members.len()) as u64);
         }

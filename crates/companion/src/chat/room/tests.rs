@@ -36,7 +36,7 @@ fn join(task: &mut Task, number: u64, after: Option<Position>) -> Arc<Mailbox> {
         name: "Ada".try_into().unwrap(),
         mailbox: Arc::clone(&mailbox),
     };
-    task.obey(Command::Join { joiner, after });
+    task.handle_command(Command::Join { joiner, after });
     mailbox
 }
 
@@ -45,7 +45,7 @@ async fn whoever_leaves_while_the_store_is_asked_is_not_let_in() {
     let mut task = task(&hub(&AWAY).await);
     let _leaves = join(&mut task, 1, Some(at(5)));
     task.store();
-    task.obey(Command::Leave { who: Id::new(7), number: 1 });
+    task.handle_command(Command::Leave { who: Id::new(7), number: 1 });
     task.on_store_reply(StoreReply::Stored(Vec::new(), Ok(Stored::Whole)));
     assert!(task.is_empty());
     let _stays = join(&mut task, 2, Some(at(5)));
@@ -110,7 +110,7 @@ async fn what_waits_for_the_store_is_bounded_in_bytes() {
     let text = Text::try_from("é".repeat(2_000)).unwrap();
     for mine in 0..500 {
         let (who, mailbox, text) = (Id::new(7), Arc::clone(&here), text.clone());
-        task.obey(Command::Say { who, number: 1, mailbox, mine, since: None, text });
+        task.handle_command(Command::Say { who, number: 1, mailbox, mine, since: None, text });
     }
     let (most, each) = (WAITING.bytes as usize, 5_000);
     assert!((most..most + each).contains(&task.room.waiting_bytes()));

@@ -1,9 +1,7 @@
-//! Streams in a file of redb's: an embedded store without a log, whose transactions are on disk when
-//! they are committed.
+//! Streams in a redb file. redb is an embedded store without a log, whose transactions are on disk when they commit.
 //!
-//! One thread writes. Whatever has come while it waited for the disk goes into its next transaction,
-//! so the disk is waited for once for many messages (group commit: Gray and Reuter, *Transaction
-//! Processing*, 1992, section 9.4.6).
+//! One thread writes. All batches that arrive while it waits for the disk go into its next transaction, so many
+//! messages share one sync (group commit: Gray and Reuter, *Transaction Processing*, 1992, section 9.4.6).
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -83,34 +81,34 @@ struct Job {
     done: oneshot::Sender<Result<(), StoreError>>,
 }
 
-/// What is kept.
-struct Keep<IsOpen> {
+/// The retention limits.
+struct Retention<IsOpen> {
     rooms: u64,
     messages: u64,
-    /// Whether a room is open: such a one is never forgotten.
+    /// Whether a room is open. An open room is never evicted.
     is_open: IsOpen,
 }
 
 impl Disk {
-    /// Opens a file, or makes it. `is_open` tells of which rooms nothing may be forgotten.
+    /// Opens or creates a file. Rooms for which `is_open` holds are never evicted.
     ///
     /// # Errors
     ///
-    /// When another process has it, or it cannot be read or made.
+    /// If another process has locked it, or it cannot be read or created.
     pub async fn open(
         file: PathBuf,
         limits: &ChatLimits,
         is_open: impl Fn(&str) -> bool + Send + 'static,
     ) -> Result<Self, StoreError> {
         let (rooms, messages) = (limits.rooms_max as u64, limits.history_messages);
-        let keep = Keep { rooms, messages, is_open };
+        let retention = Retention { rooms, messages, is_open };
         let hold = limits.held_messages as usize;
         let file = Arc::new(off_thread(move || open(file)).await?);
         let (jobs, queue) = mpsc::unbounded_channel();
         let writes = Arc::clone(&file);
         let thread = thread::Builder::new()
             .name("chat-history".to_owned())
-            .spawn(move || write_all(&writes, queue, &keep))
+            .spawn(move || write_all(&writes, queue, &retention))
             .map_err(StoreError::other)?;
         Ok(Self { file, writer: Mutex::new(Some(Writer { jobs, thread })), hold })
     }
@@ -135,7 +133,7 @@ impl Disk {
         Ok(Opened::held(entries, self.hold))
     }
 
-    /// So many entries before a number, the oldest first, and whether there are older ones.
+    /// Up to `most` entries before a sequence number, the oldest first, and whether there are older ones.
     pub async fn before(
         &self,
         room: &RoomName,
@@ -182,7 +180,7 @@ impl Disk {
     pub async fn close(&self) {
         let Some(Writer { jobs, thread }) = self.lock().take() else { return };
         drop(jobs);
-        // It has no way to fail but a panic, which has been printed.
+        // The thread can only fail by a panic, which has been printed.
         let _ = spawn_blocking(|| thread.join()).await;
     }
 
@@ -199,7 +197,7 @@ impl Disk {
     }
 }
 
-/// Does something that waits for the disk where nothing else has to wait for it.
+/// Runs blocking disk IO on a thread of its own, so that it blocks no async task.
 async fn off_thread<T: Send + 'static>(
     what: impl FnOnce() -> Result<T, StoreError> + Send + 'static,
 ) -> Result<T, StoreError> {
@@ -233,18 +231,18 @@ fn create(file: &Path) -> Result<Database, redb::Error> {
 fn write_all(
     file: &File,
     mut queue: mpsc::UnboundedReceiver<Job>,
-    keep: &Keep<impl Fn(&str) -> bool>,
+    retention: &Retention<impl Fn(&str) -> bool>,
 ) {
     while let Some(first) = queue.blocking_recv() {
         let mut jobs = vec![first];
         while let Ok(next) = queue.try_recv() {
             jobs.push(next);
         }
-        let written = file.with(|database| write(database, &jobs, keep));
+        let written = file.with(|database| write(database, &jobs, retention));
         let why = written.err().map(|error| error.to_string());
         for job in jobs {
             let answer = why.clone().map_or(Ok(()), |why| Err(StoreError::other(why)));
-            // A room that is gone does not want to know.
+            // The room may have closed meanwhile.
             let _ = job.done.send(answer);
         }
     }
@@ -254,7 +252,7 @@ fn write_all(
 fn write(
     database: &Database,
     jobs: &[Job],
-    keep: &Keep<impl Fn(&str) -> bool>,
+    retention: &Retention<impl Fn(&str) -> bool>,
 ) -> Result<(), redb::Error> {
     let transaction = database.begin_write()?;
     {
@@ -263,14 +261,14 @@ fn write(
         for job in jobs {
             let room = &*job.room;
             if latest.get(room)?.is_none() {
-                let too_many = (latest.len()? + 1).saturating_sub(keep.rooms);
-                forget(&mut entries, &mut latest, too_many, &keep.is_open)?;
+                let too_many = (latest.len()? + 1).saturating_sub(retention.rooms);
+                evict_rooms(&mut entries, &mut latest, too_many, &retention.is_open)?;
             }
             for (seq, record) in &job.records {
                 entries.insert((room, *seq), record.as_bytes())?;
             }
             // All older ones, because the limit may have been higher before a restart.
-            if let Some(old) = job.last.seq.checked_sub(keep.messages) {
+            if let Some(old) = job.last.seq.checked_sub(retention.messages) {
                 entries.retain_in((room, 0)..=(room, old), |_, _| false)?;
             }
             latest.insert(room, (job.last.seq, job.last.id.get()))?;
@@ -280,9 +278,8 @@ fn write(
     Ok(())
 }
 
-/// Forgets so many rooms: of those that are not open the ones that have been silent for the longest
-/// time, which their ids tell.
-fn forget(
+/// Evicts `count` closed rooms: those whose latest message has the oldest id.
+fn evict_rooms(
     entries: &mut Table<'_, (&'static str, u64), &'static [u8]>,
     latest: &mut Table<'_, &'static str, (u64, u64)>,
     count: u64,
@@ -335,8 +332,8 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let mut limits = ChatLimits::of(&[]);
         let room = RoomName::try_from("room").unwrap();
-        for (keep, kept) in [(20, 1..=10), (3, 18..=20)] {
-            limits.history_messages = keep;
+        for (retention, kept) in [(20, 1..=10), (3, 18..=20)] {
+            limits.history_messages = retention;
             let disk = Disk::open(folder.path().join("chat"), &limits, |_| true).await.unwrap();
             say(&disk, &room, 10).await;
             assert_eq!(numbers(&disk, &room).await, Vec::from_iter(kept));

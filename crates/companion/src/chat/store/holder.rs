@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-/// The number of the process, where the system tells: Linux does, in `/proc/locks`.
+/// The id of the process, if the system reveals it. Linux does, in `/proc/locks`.
 #[cfg(target_os = "linux")]
 pub fn of(file: &Path) -> Option<u32> {
     use std::os::linux::fs::MetadataExt;
@@ -11,7 +11,7 @@ pub fn of(file: &Path) -> Option<u32> {
     in_locks(&std::fs::read_to_string("/proc/locks").ok()?, inode)
 }
 
-/// No other system tells without a program of its own.
+/// Other systems reveal it only through a separate program.
 #[cfg(not(target_os = "linux"))]
 pub fn of(_: &Path) -> Option<u32> {
     None

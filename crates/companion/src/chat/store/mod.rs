@@ -1,7 +1,7 @@
 //! Where the streams of rooms are kept.
 //!
-//! A store takes a batch of entries behind a place, whole or not at all. What it has taken is there
-//! after any crash of the companion, but for the one that is called memory.
+//! A store appends a batch of entries after a position, atomically. An appended batch survives any crash of the
+//! companion, except in the memory store.
 
 mod backplane;
 mod disk;
@@ -43,15 +43,15 @@ impl FromStr for History {
 }
 
 impl History {
-    /// The file of this machine's programs, where there is a folder for such.
-    fn of_this_machine() -> Self {
+    /// The default: a file in the user's data folder, or memory if there is no such folder.
+    fn default_location() -> Self {
         choose_base_strategy().map_or(Self::Memory, |folders| {
             Self::File(folders.data_dir().join("faultline").join("chat.redb"))
         })
     }
 }
 
-/// Why a store does not do what it should.
+/// An error of a store.
 #[derive(Debug, Error)]
 pub enum StoreError {
     /// Another companion has the file.
@@ -64,7 +64,7 @@ pub enum StoreError {
     Busy {
         /// The file.
         file: PathBuf,
-        /// The process that has it, where the system tells.
+        /// The process that has locked it, if the system reveals that.
         holder: Option<u32>,
     },
     /// The file cannot be opened.
@@ -72,7 +72,7 @@ pub enum StoreError {
     Unopened {
         /// The file.
         file: PathBuf,
-        /// What the store or the system said.
+        /// The error of the store or the system.
         source: Box<dyn std::error::Error + Send + Sync>,
     },
     /// Something else.
@@ -81,18 +81,18 @@ pub enum StoreError {
 }
 
 impl StoreError {
-    /// What a library said.
+    /// Wraps a library's error.
     pub fn other(error: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> Self {
         Self::Other(error.into())
     }
 }
 
-/// Entries that are to follow a place of a room's stream.
+/// Entries to append after a position of a room's stream.
 #[derive(Debug)]
 pub struct Batch {
     /// The room.
     pub room: RoomName,
-    /// The place.
+    /// The position that they follow.
     pub after: Position,
     /// The entries, in order.
     pub entries: Vec<Entry<Content>>,
@@ -103,24 +103,24 @@ pub struct Batch {
 pub enum Stored {
     /// All of it is stored.
     Whole,
-    /// Nothing: the stream goes on with these, which another server has stored.
+    /// Nothing is stored. The stream has these newer entries, which another server has stored.
     Behind(Vec<Entry<Content>>),
-    /// Nothing: the stream is not the one that was known. It has lost its end, or all of it.
-    Elsewhere,
+    /// Nothing is stored. The stream has lost entries that the room knows, or all of them.
+    Diverged,
 }
 
 /// The end of a room's stream, as it is held in memory.
 #[derive(Debug)]
 pub struct Opened {
-    /// What stands before the first entry.
+    /// The position before the first entry.
     pub floor: Position,
     /// The latest entries.
     pub entries: Vec<Entry<Content>>,
 }
 
 impl Opened {
-    /// The latest entries, of which so many are held. One more tells what the first that is held
-    /// follows. Where one is missing, nobody can go on from before it.
+    /// Keeps up to `hold` of the latest entries. One more entry gives the position before them. Entries before a gap
+    /// are dropped, because no client can resume across it.
     fn held(mut entries: Vec<Entry<Content>>, hold: usize) -> Self {
         let is_gap = |pair: &[Entry<Content>]| pair[0].at.seq + 1 != pair[1].at.seq;
         if let Some(last) = entries.windows(2).rposition(is_gap) {
@@ -128,7 +128,7 @@ impl Opened {
         }
         let floor = match entries.first() {
             Some(first) if entries.len() > hold => first.at,
-            // What stood there is gone, so nobody can go on from there.
+            // The entry before it is gone, so its id is unknown and no client can resume from there.
             Some(first) if first.at.seq > 1 => Position { seq: first.at.seq - 1, id: Id::new(0) },
             _ => Position::START,
         };
@@ -140,16 +140,16 @@ impl Opened {
 /// Where the streams of rooms are kept.
 #[derive(Debug)]
 pub enum Store {
-    /// Nowhere but in the rooms themselves.
+    /// Only in the rooms' own memory.
     Memory,
     /// In a file.
     Disk(Disk),
-    /// Where other companions have them, too.
+    /// In a backplane that other companions share.
     Shared(Backplane),
 }
 
 impl Store {
-    /// Opens the store that is asked for. `is_open` tells of which rooms nothing may be forgotten.
+    /// Opens the configured store. Rooms for which `is_open` holds are never evicted.
     ///
     /// # Errors
     ///
@@ -161,15 +161,15 @@ impl Store {
         if let Some(address) = &limits.backplane {
             return Ok(Self::Shared(Backplane::open(address, limits)));
         }
-        let is_asked = limits.history.is_some();
-        let file = match limits.history.clone().unwrap_or_else(History::of_this_machine) {
+        let is_explicit = limits.history.is_some();
+        let file = match limits.history.clone().unwrap_or_else(History::default_location) {
             History::Memory => return Ok(Self::Memory),
             History::File(file) => file,
         };
         match Disk::open(file, limits, is_open).await {
             Ok(disk) => Ok(Self::Disk(disk)),
-            // Nobody asked for that file, so a second companion can do without one.
-            Err(busy @ StoreError::Busy { .. }) if !is_asked => {
+            // The file is only the default, so a second companion can run without it.
+            Err(busy @ StoreError::Busy { .. }) if !is_explicit => {
                 tracing::warn!("{busy}. Until then this companion keeps its chat in memory");
                 Ok(Self::Memory)
             }
@@ -177,7 +177,7 @@ impl Store {
         }
     }
 
-    /// Whether what is said is stored as soon as it is taken.
+    /// Whether messages stay in memory only, so that storing them takes no time.
     pub fn is_memory(&self) -> bool {
         matches!(self, Self::Memory)
     }
@@ -187,25 +187,25 @@ impl Store {
         matches!(self, Self::Shared(_))
     }
 
-    /// Whether it is there. A file that fails shows in the rooms that wait.
-    pub async fn answers(&self) -> bool {
+    /// Whether the store is reachable. A failing file shows instead in the number of waiting rooms.
+    pub async fn is_reachable(&self) -> bool {
         match self {
             Self::Memory | Self::Disk(_) => true,
-            Self::Shared(backplane) => backplane.answers().await,
+            Self::Shared(backplane) => backplane.is_reachable().await,
         }
     }
 
-    /// What makes ids that differ from all that are kept here.
+    /// A generator of ids that differ from all stored ones.
     pub async fn ids(&self) -> Result<Ids, StoreError> {
         let last = match self {
             Self::Memory => None,
             Self::Disk(disk) => disk.last_id().await?,
             Self::Shared(backplane) => return backplane.ids(),
         };
-        Ids::alone(last).map_err(StoreError::other)
+        Ids::single_worker(last).map_err(StoreError::other)
     }
 
-    /// What happens in a room at other companions, where there can be any.
+    /// Subscribes to a room's notifications from other companions, if there is a backplane.
     pub fn listen(&self, room: &RoomName) -> Option<mpsc::Receiver<Notification>> {
         match self {
             Self::Memory | Self::Disk(_) => None,
@@ -238,7 +238,7 @@ impl Store {
         }
     }
 
-    /// So many entries before a number, the oldest first, and whether there are older ones.
+    /// Up to `most` entries before a sequence number, the oldest first, and whether there are older ones.
     pub async fn before(
         &self,
         room: &RoomName,
@@ -252,7 +252,7 @@ impl Store {
         }
     }
 
-    /// Closes it, once everything that was asked of it is done.
+    /// Closes the store after all pending writes.
     pub async fn close(&self) {
         match self {
             Self::Memory | Self::Shared(_) => {}

@@ -26,17 +26,17 @@ impl From<&Entry<Content>> for Record {
 }
 
 impl Record {
-    /// As it is kept.
+    /// The record as JSON.
     pub fn text(&self) -> String {
-        // Nothing in it has a form that JSON lacks.
+        // Every field can be serialized as JSON.
         serde_json::to_string(self).unwrap_or_default()
     }
 
-    /// Reads what was kept.
+    /// Parses a stored record.
     ///
     /// # Errors
     ///
-    /// When it is something else.
+    /// If the bytes are not a record.
     pub fn read(bytes: &[u8]) -> Result<Self, StoreError> {
         serde_json::from_slice(bytes).map_err(StoreError::other)
     }

@@ -1,5 +1,5 @@
-//! The connection for commands. It is replaced whenever it cannot serve, with growing pauses. A new one
-//! resolves the name and logs in again, so it finds the primary that has taken over.
+//! The connection for commands. It is replaced whenever it is unusable, with backoff. A new one resolves the name and
+//! logs in again, so it finds the primary that has taken over.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,12 +12,12 @@ use redis::{
 use tokio::sync::{Mutex, watch};
 use tokio::time::Instant;
 
-/// How long an answer may take, and a connection.
-const PATIENCE: Duration = Duration::from_secs(2);
-/// Between two attempts to connect: the first pause, and the longest.
-const PAUSE: (Duration, Duration) = (Duration::from_millis(50), Duration::from_secs(2));
+/// The timeout for connecting, and for each response.
+const TIMEOUT: Duration = Duration::from_secs(2);
+/// The backoff between two attempts to connect: the first delay, and the longest.
+const BACKOFF: (Duration, Duration) = (Duration::from_millis(50), Duration::from_secs(2));
 /// Errors that last as long as the connection. Before Redis 7 a script wraps them in an error of its own.
-const LASTING: [&str; 3] = ["READONLY", "MASTERDOWN", "NOAUTH"];
+const FATAL_ERRORS: [&str; 3] = ["READONLY", "MASTERDOWN", "NOAUTH"];
 
 /// One connection for all its clones. It connects when it is needed.
 #[derive(Clone)]
@@ -31,7 +31,7 @@ pub struct Connection {
 enum State {
     Closed,
     Open(MultiplexedConnection),
-    Failed { error: RedisError, at: Instant, pause: Duration },
+    Failed { error: RedisError, at: Instant, backoff: Duration },
 }
 
 impl Connection {
@@ -49,13 +49,15 @@ impl Connection {
     pub async fn open(&self) -> RedisResult<(MultiplexedConnection, u64)> {
         let mut state = self.state.lock().await;
         let number = *self.lost.borrow();
-        let (before, pause) = match &*state {
+        let (before, backoff) = match &*state {
             State::Open(open) => return Ok((open.clone(), number)),
-            State::Failed { error, at, pause } if at.elapsed() < *pause => {
+            State::Failed { error, at, backoff } if at.elapsed() < *backoff => {
                 return Err(error.clone());
             }
-            State::Failed { error, pause, .. } => (error.to_string(), (2 * *pause).min(PAUSE.1)),
-            State::Closed => (String::new(), PAUSE.0),
+            State::Failed { error, backoff, .. } => {
+                (error.to_string(), (2 * *backoff).min(BACKOFF.1))
+            }
+            State::Closed => (String::new(), BACKOFF.0),
         };
         let connected = connect(&self.client).await;
         *state = match connected.clone() {
@@ -64,7 +66,7 @@ impl Connection {
                 if error.to_string() != before {
                     tracing::warn!(%error, "cannot use the backplane; trying again until it works");
                 }
-                State::Failed { error, at: Instant::now(), pause }
+                State::Failed { error, at: Instant::now(), backoff }
             }
         };
         Ok((connected?, number))
@@ -84,11 +86,11 @@ impl ConnectionLike for Connection {
     fn req_packed_command<'a>(&'a mut self, command: &'a Cmd) -> RedisFuture<'a, Value> {
         Box::pin(async move {
             let (mut open, number) = self.open().await?;
-            let answer = open.req_packed_command(command).await;
-            if !answer.as_ref().is_ok_and(is_serving) {
+            let reply = open.req_packed_command(command).await;
+            if !reply.as_ref().is_ok_and(is_usable) {
                 self.give_up(number).await;
             }
-            answer
+            reply
         })
     }
 
@@ -100,11 +102,11 @@ impl ConnectionLike for Connection {
     ) -> RedisFuture<'a, Vec<Value>> {
         Box::pin(async move {
             let (mut open, number) = self.open().await?;
-            let answers = open.req_packed_commands(commands, offset, count).await;
-            if !answers.as_ref().is_ok_and(|answers| answers.iter().all(is_serving)) {
+            let replies = open.req_packed_commands(commands, offset, count).await;
+            if !replies.as_ref().is_ok_and(|replies| replies.iter().all(is_usable)) {
                 self.give_up(number).await;
             }
-            answers
+            replies
         })
     }
 
@@ -113,16 +115,16 @@ impl ConnectionLike for Connection {
     }
 }
 
-fn is_serving(answer: &Value) -> bool {
-    let Value::ServerError(error) = answer else { return true };
+fn is_usable(reply: &Value) -> bool {
+    let Value::ServerError(error) = reply else { return true };
     let details = error.details().unwrap_or_default();
-    !LASTING.iter().any(|code| error.code() == *code || details.contains(code))
+    !FATAL_ERRORS.iter().any(|code| error.code() == *code || details.contains(code))
 }
 
 async fn connect(client: &Client) -> RedisResult<MultiplexedConnection> {
     let config = AsyncConnectionConfig::new()
-        .set_connection_timeout(Some(PATIENCE))
-        .set_response_timeout(Some(PATIENCE));
+        .set_connection_timeout(Some(TIMEOUT))
+        .set_response_timeout(Some(TIMEOUT));
     let mut open = client.get_multiplexed_async_connection_with_config(&config).await?;
     // Providers forbid `CONFIG`, and `INFO` has the same facts.
     match redis::cmd("INFO").query_async(&mut open).await {

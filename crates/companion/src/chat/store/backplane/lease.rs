@@ -1,4 +1,4 @@
-//! The numbers of workers: several companions make ids at once, and each needs one of its own.
+//! Leases of worker ids. Several companions generate ids at once, so each needs a worker id of its own.
 
 use std::time::Duration;
 
@@ -6,17 +6,17 @@ use ids::id::{Clock, SystemClock};
 use redis::{RedisResult, Script};
 use tokio::time::{Instant, sleep};
 
-use super::{Connection, KEPT, PREFIX};
+use super::{Connection, KEY_TTL, PREFIX};
 use crate::chat::ids::{AHEAD_MS, Ids, WORKERS};
 
-/// How long a number is leased. A backplane that is away for less costs no id.
+/// How long a worker id is leased. A shorter outage of the backplane does not stop the generator.
 const LEASE: Duration = Duration::from_secs(10 * 60);
-/// How often a lease is renewed,
+/// How often a lease is renewed.
 const RENEW: Duration = Duration::from_secs(60);
-/// and how often it is tried again where that fails.
+/// The delay before a failed renewal is retried.
 const RETRY: Duration = Duration::from_secs(1);
 
-/// Ids whose number is leased and renewed for as long as they are in use.
+/// Ids whose worker id is leased, and renewed for as long as they are in use.
 ///
 /// # Errors
 ///
@@ -26,7 +26,7 @@ pub fn ids(connection: Connection) -> Result<Ids, getrandom::Error> {
     let holder = getrandom::u64()?;
     tokio::spawn(async move {
         let script = Script::new(include_str!("lease.lua"));
-        // Drawn, not counted: a Redis that has lost its data does not know which are in use.
+        // Random and not from a counter, because a Redis that has lost its data does not know which are in use.
         let mut number = holder % WORKERS;
         while !lease.is_over() {
             let until = Instant::now() + LEASE;
@@ -66,6 +66,6 @@ async fn take(
         .arg(latest_ms)
         .arg(number)
         .arg(WORKERS)
-        .arg(KEPT.as_secs());
+        .arg(KEY_TTL.as_secs());
     call.invoke_async(&mut connection).await
 }

@@ -1,10 +1,9 @@
 //! Streams that several companions share, in Redis or Valkey.
 //!
-//! A room's stream is a Redis stream, and its order is the room's. A companion appends a batch only
-//! behind the entry that it knows as the last (`append.lua`); where another was first, it learns what
-//! is new and tries again. So the rules of a room are the same as with one server, and live in one
-//! place. News of what is stored come by a channel; what a channel loses is seen by its number and
-//! read from the stream.
+//! A room's stream is a Redis stream, which defines the room's order. A companion appends a batch only after the entry
+//! that it knows as the last (`append.lua`). If another companion was first, it reads the new entries and retries. So
+//! the rules of a room are the same as with one server, and live in one place. A pub/sub channel announces stored
+//! entries. A lost announcement shows as a gap in the sequence numbers, which is read from the stream.
 
 mod connection;
 mod lease;
@@ -30,11 +29,11 @@ use news::Channels;
 pub use news::{News, Notification};
 
 /// How long a silent room is kept, and the leases after the last companion has ended.
-const KEPT: Duration = Duration::from_secs(30 * 24 * 60 * 60);
-/// What all names begin with that the companion gives there.
+const KEY_TTL: Duration = Duration::from_secs(30 * 24 * 60 * 60);
+/// The prefix of all the chat's keys and channels.
 const PREFIX: &str = "faultline:chat:";
 
-/// The address of a Redis or Valkey. It may hold a password, and so stands in no log.
+/// The address of a Redis or Valkey. It may hold a password, so it is never logged.
 #[derive(Clone)]
 pub struct Address(Client);
 
@@ -42,9 +41,8 @@ impl FromStr for Address {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let right =
-            "write it as redis://127.0.0.1:6379 or redis://user:password@host:port/database";
-        Client::open(text).map(Self).map_err(|_| right.to_owned())
+        let hint = "write it as redis://127.0.0.1:6379 or redis://user:password@host:port/database";
+        Client::open(text).map(Self).map_err(|_| hint.to_owned())
     }
 }
 
@@ -82,12 +80,12 @@ impl Backplane {
         }
     }
 
-    /// Whether it is there.
-    pub async fn answers(&self) -> bool {
+    /// Whether it responds to a ping.
+    pub async fn is_reachable(&self) -> bool {
         self.connection.clone().ping::<String>().await.is_ok()
     }
 
-    /// Ids under a number that is leased from here, for as long as the companion lives.
+    /// Ids with a worker id that is leased from the backplane, for as long as the companion runs.
     ///
     /// # Errors
     ///
@@ -102,7 +100,7 @@ impl Backplane {
         Ok(Opened::held(entries, self.hold))
     }
 
-    /// So many entries before a number, the oldest first, and whether there are older ones.
+    /// Up to `most` entries before a sequence number, the oldest first, and whether there are older ones.
     pub async fn before(
         &self,
         room: &RoomName,
@@ -111,36 +109,40 @@ impl Backplane {
     ) -> Result<(Vec<Entry<Content>>, bool), StoreError> {
         let end = format!("({before}-0");
         let mut connection = self.connection.clone();
-        let reply: StreamRangeReply =
-            connection.xrevrange_count(stream(room), end, "-", most + 1).await.map_err(away)?;
+        let reply: StreamRangeReply = connection
+            .xrevrange_count(stream(room), end, "-", most + 1)
+            .await
+            .map_err(store_error)?;
         let more = reply.ids.len() > most;
         let entries = reply.ids[..reply.ids.len().min(most)].iter().rev().map(read);
         Ok((entries.collect::<Result<_, _>>()?, more))
     }
 
-    /// Stores a batch, which may be empty: then it tells only whether the stream goes on.
+    /// Stores a batch. An empty batch only checks for newer entries.
     pub async fn append(&self, batch: &Batch) -> Result<Stored, StoreError> {
         let Batch { room, after, entries } = batch;
         let records: Vec<_> =
             entries.iter().map(|entry| (entry.at.seq, Record::from(entry))).collect();
         let mut call = self.append.key(stream(room));
-        call.arg(format!("{} {}", after.seq, after.id)).arg(self.keep).arg(KEPT.as_secs());
+        call.arg(format!("{} {}", after.seq, after.id)).arg(self.keep).arg(KEY_TTL.as_secs());
         let news = News::Stored { after: *after, entries: records.clone() };
         call.arg(channel(room)).arg(news.text());
         for (seq, record) in &records {
             call.arg(*seq).arg(record.id().to_string()).arg(record.text());
         }
         let mut connection = self.connection.clone();
-        let is_stored: bool = call.invoke_async(&mut connection).await.map_err(away)?;
+        let is_stored: bool = call.invoke_async(&mut connection).await.map_err(store_error)?;
         if is_stored { Ok(Stored::Whole) } else { self.newer(room, *after).await }
     }
 
-    /// What follows a place, where it is a place of the stream at all.
+    /// The entries after a position, or `Diverged` if the stream does not have that position.
     async fn newer(&self, room: &RoomName, after: Position) -> Result<Stored, StoreError> {
         let start = format!("{}-0", after.seq);
         let mut connection = self.connection.clone();
-        let reply: StreamRangeReply =
-            connection.xrange_count(stream(room), start, "+", self.hold + 1).await.map_err(away)?;
+        let reply: StreamRangeReply = connection
+            .xrange_count(stream(room), start, "+", self.hold + 1)
+            .await
+            .map_err(store_error)?;
         let mut entries: Vec<_> = reply.ids.iter().map(read).collect::<Result<_, _>>()?;
         let first = entries.first().map(|first| first.at);
         Ok(if after == Position::START && first.is_none_or(|first| first.seq == 1) {
@@ -149,7 +151,7 @@ impl Backplane {
             entries.remove(0);
             Stored::Behind(entries)
         } else {
-            Stored::Elsewhere
+            Stored::Diverged
         })
     }
 
@@ -181,6 +183,6 @@ fn read(id: &StreamId) -> Result<Entry<Content>, StoreError> {
     Record::read(text.as_bytes()).map(|record| record.entry(seq))
 }
 
-fn away(error: redis::RedisError) -> StoreError {
+fn store_error(error: redis::RedisError) -> StoreError {
     StoreError::other(error)
 }

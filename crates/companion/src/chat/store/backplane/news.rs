@@ -16,7 +16,7 @@ use tokio::time::{interval, sleep, timeout};
 use super::super::record::Record;
 use super::{Connection, PREFIX};
 
-/// News that may wait for a room. Whatever has no space is found missing and read from the stream.
+/// The capacity of a room's queue of notifications. The room later reads dropped entries from the stream.
 const INCOMING_MAX: usize = 256;
 /// News that may wait to be published. Later news make up for those that are dropped.
 const OUTGOING_MAX: usize = 4_096;
@@ -29,10 +29,9 @@ const RETRY: Duration = Duration::from_millis(500);
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum News {
-    /// It has stored these, by their numbers.
+    /// The companion has stored these entries, by sequence number.
     Stored {
-        /// What they follow. Where something else stands there, the stream is not the one that was
-        /// known.
+        /// The position that they follow. If the receiver has another entry there, its stream has diverged.
         after: Position,
         /// The entries.
         entries: Vec<(u64, Record)>,
@@ -41,31 +40,31 @@ pub enum News {
     Joined {
         /// The companion.
         from: u64,
-        /// Who.
+        /// The member.
         who: Id,
     },
-    /// These are there now.
+    /// The companion's current members.
     Here {
         /// The companion.
         from: u64,
         /// All of them.
         people: Vec<Person>,
-        /// Whether the others are to say the same: it has just come.
+        /// Whether the others should publish their members too, because this companion has just opened the room.
         asks: bool,
     },
     /// A member is typing.
     Typing {
         /// The companion.
         from: u64,
-        /// Who.
+        /// The member.
         who: Id,
     },
 }
 
 impl News {
-    /// As it is sent.
+    /// The message as JSON.
     pub fn text(&self) -> String {
-        // Nothing in it has a form that JSON lacks.
+        // Every variant can be serialized as JSON.
         serde_json::to_string(self).unwrap_or_default()
     }
 }
@@ -75,7 +74,7 @@ impl News {
 pub enum Notification {
     /// News of another companion, or of this one.
     News(News),
-    /// Something may have been missed: the stream knows.
+    /// Notifications may have been lost, so the room must read the stream.
     Missed,
 }
 
@@ -141,7 +140,7 @@ async fn receive_all(
             && let Ok(Ok(pubsub)) = timeout(PING_INTERVAL, client.get_async_pubsub()).await
         {
             tokio::select! {
-                ended = receive(pubsub, &mut rooms, &mut joining) => if ended == Ended::Unwanted {
+                ended = receive(pubsub, &mut rooms, &mut joining) => if ended == Ended::Closed {
                     return;
                 },
                 _ = losses.changed() => {}
@@ -158,8 +157,8 @@ async fn receive_all(
 enum Ended {
     /// It is lost.
     Lost,
-    /// No listener will ever come again.
-    Unwanted,
+    /// The sender of new listeners was dropped.
+    Closed,
 }
 
 /// Receives all channels over one connection.
@@ -184,7 +183,7 @@ async fn receive(
                 None => return Ended::Lost,
             },
             listener = joining.recv() => {
-                let Some(Listener { channel, room }) = listener else { return Ended::Unwanted };
+                let Some(Listener { channel, room }) = listener else { return Ended::Closed };
                 rooms.insert(channel.clone(), room.clone());
                 if !listen(&mut sink, &channel, &room, &mut denied).await {
                     return Ended::Lost;
@@ -240,7 +239,7 @@ async fn listen(
 fn deliver(message: &Msg, rooms: &HashMap<String, mpsc::Sender<Notification>>) {
     let Some(room) = rooms.get(message.get_channel_name()) else { return };
     match serde_json::from_slice(message.get_payload_bytes()) {
-        // What has no space is found missing by its number.
+        // If the queue is full, the room later detects the gap by its sequence number.
         Ok(news) => drop(room.try_send(Notification::News(news))),
         Err(error) => tracing::warn!(%error, "ignored news that no companion can have sent"),
     }

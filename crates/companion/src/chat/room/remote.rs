@@ -1,4 +1,4 @@
-//! A room's dealings with other companions: who is there, and what is new.
+//! A room's exchange with other companions: presence and new messages.
 
 use std::time::Duration;
 
@@ -9,13 +9,13 @@ use tokio::time::Instant;
 
 use super::Task;
 use crate::chat::mailbox::frame;
-use crate::chat::presence::{Change, SILENCE};
+use crate::chat::presence::{Change, PRESENCE_TTL};
 use crate::chat::store::{News, Notification};
 
 /// How often this companion publishes its members, and how soon after a change. The delay batches
 /// changes.
 pub const PRESENCE_INTERVALS: (Duration, Duration) =
-    (SILENCE.checked_div(3).unwrap(), Duration::from_millis(100));
+    (PRESENCE_TTL.checked_div(3).unwrap(), Duration::from_millis(100));
 
 /// Waits for news of other companions; for ever, where there are none.
 pub async fn listen(news: &mut Option<mpsc::Receiver<Notification>>) -> Notification {
@@ -37,7 +37,7 @@ impl Task {
                 self.learn(entries.into_iter().map(|(seq, record)| record.entry(seq)).collect());
             }
             Notification::News(News::Stored { entries, .. }) => {
-                // Something before it is not known here, or another stream goes on: the store tells.
+                // An earlier entry is missing here, or the stream has diverged. A read of the store shows which.
                 let last = entries.last().map_or(0, |(seq, _)| *seq);
                 self.is_behind |= last > self.room.tail().seq;
             }
@@ -51,42 +51,44 @@ impl Task {
             }
             Notification::News(News::Here { from, people, asks }) if from != own => {
                 let change = self.remote.update(from, people, Instant::now());
-                self.pass_on(change);
+                self.broadcast_change(change);
                 if asks {
-                    self.tell_soon();
+                    self.schedule_presence();
                 }
             }
-            // All that was published before it has come back, or is lost.
+            // This companion's own list has come back, so all its earlier joins have too, or are lost.
             Notification::News(News::Here { .. }) => self.joining.clear(),
-            Notification::News(News::Typing { from, who }) if from != own => self.typing(who),
+            Notification::News(News::Typing { from, who }) if from != own => {
+                self.broadcast_typing(who)
+            }
             Notification::News(_) => {}
         }
     }
 
     /// Publishes the members of this companion, and forgets companions that have gone silent.
     pub(super) fn publish_presence(&mut self) {
-        let change = self.remote.forget(Instant::now());
-        self.pass_on(change);
-        // A channel may lose the latest news, which nothing follows.
+        let change = self.remote.expire(Instant::now());
+        self.broadcast_change(change);
+        // If the channel loses the last notification, no later one reveals the gap. So read the store.
         self.is_behind = true;
-        self.tell_others(false);
+        self.publish_members(false);
     }
 
-    pub(super) fn tell_others(&mut self, asks: bool) {
+    pub(super) fn publish_members(&mut self, asks: bool) {
         let people = self.members.values();
         let people = people.map(|one| Person { who: one.who, name: one.name.clone() }).collect();
         self.hub.store.publish(&self.name, &News::Here { from: self.hub.name, people, asks });
         self.publish_at = Instant::now() + PRESENCE_INTERVALS.0;
     }
 
-    pub(super) fn tell_soon(&mut self) {
+    pub(super) fn schedule_presence(&mut self) {
         self.publish_at = self.publish_at.min(Instant::now() + PRESENCE_INTERVALS.1);
     }
 
     /// Broadcasts who has joined and left at other companions.
-    fn pass_on(&self, Change { came, left }: Change) {
+    fn broadcast_change(&self, Change { joined, left }: Change) {
         let room = || self.name.clone();
-        for person in came.into_iter().filter(|person| !self.members.contains_key(&person.who)) {
+        for person in joined.into_iter().filter(|person| !self.members.contains_key(&person.who)) {
             self.broadcast(&Tell::Came { room: room(), person });
         }
         for who in left.into_iter().filter(|who| !self.members.contains_key(who)) {
@@ -94,9 +96,9 @@ impl Task {
         }
     }
 
-    pub(super) fn typing(&self, who: Id) {
+    pub(super) fn broadcast_typing(&self, who: Id) {
         let typing = frame(&Tell::Typing { room: self.name.clone(), who });
-        // Members who still have messages to read need not know it.
+        // A client with queued frames does not get typing indicators.
         let others = self.members.values().filter(|other| other.who != who);
         others.filter(|other| other.mailbox.is_idle()).for_each(|other| {
             other.mailbox.put(typing.clone());

@@ -1,4 +1,4 @@
-//! Reads a client's frame, or says what is wrong with it and shows a right one.
+//! Parses a client's frame. An error says what is wrong, and shows a valid example.
 
 use chat_room::protocol::Ask;
 use serde::de::IgnoredAny;
@@ -7,7 +7,7 @@ use serde_json::Value;
 /// The longest explanation. It may repeat a client's own text.
 const BYTES_MAX: usize = 200;
 
-/// A right frame of each kind. A client begins with the first.
+/// A valid frame of each kind. A client begins with the first.
 const EXAMPLES: [(&str, &str); 5] = [
     ("join", r#"{"join":{"v":1,"room":"lobby","name":"Ada","key":"a-secret"}}"#),
     ("say", r#"{"say":{"room":"lobby","mine":1,"text":"Hello"}}"#),
