@@ -1,8 +1,8 @@
-//! What a person does to a cluster, and how a link writes it.
+//! User actions on a cluster, and their text form in a link.
 
 use super::protocol::{Node, Protocol};
 
-/// What a person does.
+/// A user action.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Action<P: Protocol> {
     /// A server loses its memory.
@@ -23,7 +23,7 @@ pub enum Action<P: Protocol> {
     Isolate(Node),
     /// All links of a server are healed.
     Rejoin(Node),
-    /// A person asks a server for something.
+    /// The user sends a request to a node.
     Errand(Node, P::Errand),
 }
 
@@ -47,11 +47,11 @@ impl Direction {
     }
 }
 
-/// In text: `crash 1`, `cut 0-2` (both ways), `cut 0>2` (one way), `isolate 1`, or an errand in the
-/// protocol's own words.
+/// The text form: `crash 1`, `cut 0-2` (both ways), `cut 0>2` (one way) or `isolate 1`. The protocol writes its own
+/// user requests.
 pub(super) fn write<P: Protocol>(protocol: &P, action: &Action<P>) -> String {
-    let link = |verb: &str, a: &Node, b: &Node, ways: &Direction| {
-        let sign = if *ways == Direction::Both { '-' } else { '>' };
+    let link = |verb: &str, a: &Node, b: &Node, direction: &Direction| {
+        let sign = if *direction == Direction::Both { '-' } else { '>' };
         format!("{verb} {a}{sign}{b}")
     };
     match action {
@@ -59,27 +59,27 @@ pub(super) fn write<P: Protocol>(protocol: &P, action: &Action<P>) -> String {
         Action::Restart(node) => format!("restart {node}"),
         Action::Pause(node) => format!("pause {node}"),
         Action::Resume(node) => format!("resume {node}"),
-        Action::Cut(a, b, ways) => link("cut", a, b, ways),
-        Action::Clog(a, b, ways) => link("clog", a, b, ways),
-        Action::Heal(a, b, ways) => link("heal", a, b, ways),
+        Action::Cut(a, b, direction) => link("cut", a, b, direction),
+        Action::Clog(a, b, direction) => link("clog", a, b, direction),
+        Action::Heal(a, b, direction) => link("heal", a, b, direction),
         Action::Isolate(node) => format!("isolate {node}"),
         Action::Rejoin(node) => format!("rejoin {node}"),
         Action::Errand(node, errand) => protocol.write_errand(*node, errand),
     }
 }
 
-/// Reads what [`write`] wrote; whether it can be done is another question.
+/// Parses the text form of [`write`]. Does not check whether the action is enabled.
 pub(super) fn read<P: Protocol>(protocol: &P, text: &str) -> Option<Action<P>> {
-    own(protocol.nodes(), text).or_else(|| {
+    read_fault(protocol.nodes(), text).or_else(|| {
         let (node, errand) = protocol.read_errand(text)?;
         Some(Action::Errand(node, errand))
     })
 }
 
-fn own<P: Protocol>(nodes: u8, text: &str) -> Option<Action<P>> {
+fn read_fault<P: Protocol>(nodes: u8, text: &str) -> Option<Action<P>> {
     let (verb, rest) = text.split_once(' ')?;
     let node = |text: &str| text.parse().ok().filter(|node: &Node| *node < nodes);
-    let of_one: Option<fn(Node) -> Action<P>> = match verb {
+    let node_action: Option<fn(Node) -> Action<P>> = match verb {
         "crash" => Some(Action::Crash),
         "restart" => Some(Action::Restart),
         "pause" => Some(Action::Pause),
@@ -88,29 +88,29 @@ fn own<P: Protocol>(nodes: u8, text: &str) -> Option<Action<P>> {
         "rejoin" => Some(Action::Rejoin),
         _ => None,
     };
-    if let Some(of_one) = of_one {
-        return Some(of_one(node(rest)?));
+    if let Some(node_action) = node_action {
+        return Some(node_action(node(rest)?));
     }
-    let of_link: fn(Node, Node, Direction) -> Action<P> = match verb {
+    let link_action: fn(Node, Node, Direction) -> Action<P> = match verb {
         "cut" => Action::Cut,
         "clog" => Action::Clog,
         "heal" => Action::Heal,
         _ => return None,
     };
-    let (a, b, ways) = match rest.split_once('-') {
+    let (a, b, direction) = match rest.split_once('-') {
         Some((a, b)) => (a, b, Direction::Both),
         None => rest.split_once('>').map(|(a, b)| (a, b, Direction::One))?,
     };
     let (a, b) = (node(a)?, node(b)?);
-    (a != b).then(|| of_link(a, b, ways))
+    (a != b).then(|| link_action(a, b, direction))
 }
 
-/// As a button says it.
+/// The label of the action's button.
 pub(super) fn name<P: Protocol>(protocol: &P, action: &Action<P>) -> String {
     let of = |verb: &str, node: &Node| format!("{verb} {}", protocol.name(*node));
-    let link = |verb: &str, a: &Node, b: &Node, ways: &Direction| {
+    let link = |verb: &str, a: &Node, b: &Node, direction: &Direction| {
         let (a, b) = (protocol.name(*a), protocol.name(*b));
-        match ways {
+        match direction {
             Direction::Both => format!("{verb} {a} – {b}"),
             Direction::One => format!("{verb} {a} → {b}"),
         }
@@ -120,9 +120,9 @@ pub(super) fn name<P: Protocol>(protocol: &P, action: &Action<P>) -> String {
         Action::Restart(node) => of("Restart", node),
         Action::Pause(node) => of("Pause", node),
         Action::Resume(node) => of("Resume", node),
-        Action::Cut(a, b, ways) => link("Partition", a, b, ways),
-        Action::Clog(a, b, ways) => link("Stall", a, b, ways),
-        Action::Heal(a, b, ways) => link("Heal", a, b, ways),
+        Action::Cut(a, b, direction) => link("Partition", a, b, direction),
+        Action::Clog(a, b, direction) => link("Stall", a, b, direction),
+        Action::Heal(a, b, direction) => link("Heal", a, b, direction),
         Action::Isolate(node) => of("Isolate", node),
         Action::Rejoin(node) => of("Rejoin", node),
         Action::Errand(node, errand) => protocol.name_errand(*node, errand),

@@ -1,11 +1,11 @@
 //! A failure detector that is never wrong. A synchronous network can have one, an asynchronous one
 //! cannot.
 //!
-//! Where a protocol assumes one ([`Protocol::detection`]), every server that runs is told of every
-//! crash, and never of a crash that did not happen. Chandra and Toueg call it *perfect*
-//! ("Unreliable failure detectors for reliable distributed systems", JACM 1996); Skeen assumes it of
-//! his network. It is an input of its own, not a length of time, so that a search takes nothing on
-//! trust: a notice may come at any time after its crash, and only three things are promised.
+//! If a protocol assumes one ([`Protocol::detection`]), every running server is notified of every crash, and never of a
+//! crash that did not happen. Chandra and Toueg call it *perfect* ("Unreliable failure detectors for reliable
+//! distributed systems", JACM 1996); Skeen assumes it of his network. A report is an input of its own and not a
+//! timeout, so the model checker assumes nothing about time. A report may come at any time after its crash, with only
+//! three guarantees.
 //!
 //! 1. A server that was told of a crash receives nothing that was sent before it. Messages that
 //!    were still on their way are lost with their sender. So a search also covers a crash between
@@ -14,8 +14,9 @@
 //!    then receive its messages.
 //! 3. A server that starts is told which servers are down.
 
-use super::driver::{Cluster, Event, lose, stream};
+use super::driver::{Cluster, Event, stream};
 use super::fact::{Fact, Loss};
+use super::faults::lose;
 use super::port::Port;
 use super::protocol::{Envelope, Node, On, Outbox, Protocol};
 use super::state::{Power, Server, State};
@@ -25,24 +26,29 @@ use std::cell::Cell;
 /// What a failure detector reports about a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum DetectorReport {
-    /// It has crashed, and nothing more comes of what it sent before.
+    /// The server has crashed. No message that it sent before will arrive.
     Down(Node),
-    /// It is back, and knows what its disk does.
+    /// The server has restarted, and knows only what is on its disk.
     Up(Node),
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// Every running server will be told that a server has crashed.
-    pub(super) fn spread(&self, state: &State<P>, crashed: Node, port: &mut impl Port<P>) {
-        let Some(law) = self.protocol.detection() else { return };
+    /// Schedules a report of the crash for every server that is not down.
+    pub(super) fn schedule_crash_reports(
+        &self,
+        state: &State<P>,
+        crashed: Node,
+        port: &mut impl Port<P>,
+    ) {
+        let Some(latency) = self.protocol.detection() else { return };
         for node in self.others(crashed).filter(|node| state.server(*node).power != Power::Down) {
             let key = u64::from(crashed) << 8 | u64::from(node);
-            let wait = port.delay(Draw::nth(stream::NOTICE, key, 0), law);
+            let wait = port.delay(Draw::nth(stream::NOTICE, key, 0), latency);
             port.after_once(wait, Event::Notice(node, crashed));
         }
     }
 
-    /// A server is told that another has crashed. The other may have restarted since.
+    /// Reports to `node` that another server has crashed. That server may have restarted since.
     pub(super) fn notice(
         &self,
         state: &mut State<P>,
@@ -50,70 +56,80 @@ impl<P: Protocol> Cluster<P> {
         crashed: Node,
         port: &mut impl Port<P>,
     ) {
-        drop_words(state, crashed, node, port);
+        drop_in_flight(state, crashed, node, port);
         port.tell(Fact::Noticed(node, crashed));
-        self.hear(state, node, DetectorReport::Down(crashed), port);
+        self.deliver_report(state, node, DetectorReport::Down(crashed), port);
         if state.server(crashed).power != Power::Down {
-            self.hear(state, node, DetectorReport::Up(crashed), port);
+            self.deliver_report(state, node, DetectorReport::Up(crashed), port);
         }
     }
 
     /// A server has restarted and has sent nothing yet. Servers that were not told of its crash are
     /// told of that first.
-    pub(super) fn welcome(&self, state: &mut State<P>, back: Node, port: &mut impl Port<P>) {
+    pub(super) fn report_restart(
+        &self,
+        state: &mut State<P>,
+        restarted: Node,
+        port: &mut impl Port<P>,
+    ) {
         if self.protocol.detection().is_none() {
             return;
         }
-        for node in self.others(back) {
-            let notice = Event::Notice(node, back);
-            let is_due = take(&notice, port);
+        for node in self.others(restarted) {
+            let report = Event::Notice(node, restarted);
+            let is_due = cancel(&report, port);
             match state.server(node).power {
-                Power::Down => drop_words(state, back, node, port),
-                // It hears of both when it goes on.
-                Power::Paused if state.held.contains(&notice) => {}
-                Power::Paused => state.held.push(notice),
-                Power::Up if is_due => self.notice(state, node, back, port),
-                Power::Up => self.hear(state, node, DetectorReport::Up(back), port),
+                Power::Down => drop_in_flight(state, restarted, node, port),
+                // A paused server gets both reports when it resumes.
+                Power::Paused if state.held.contains(&report) => {}
+                Power::Paused => state.held.push(report),
+                Power::Up if is_due => self.notice(state, node, restarted, port),
+                Power::Up => self.deliver_report(state, node, DetectorReport::Up(restarted), port),
             }
         }
     }
 
     /// A server that has started is told which servers are down.
-    pub(super) fn brief(&self, state: &mut State<P>, node: Node, port: &mut impl Port<P>) {
+    pub(super) fn report_down_servers(
+        &self,
+        state: &mut State<P>,
+        node: Node,
+        port: &mut impl Port<P>,
+    ) {
         if self.protocol.detection().is_none() {
             return;
         }
         for other in self.others(node) {
             if state.server(other).power == Power::Down {
-                drop_words(state, other, node, port);
-                self.hear(state, node, DetectorReport::Down(other), port);
+                drop_in_flight(state, other, node, port);
+                self.deliver_report(state, node, DetectorReport::Down(other), port);
             }
         }
     }
 
-    fn hear(
+    fn deliver_report(
         &self,
         state: &mut State<P>,
         node: Node,
-        notice: DetectorReport,
+        report: DetectorReport,
         port: &mut impl Port<P>,
     ) {
         let Server { memory, disk, .. } = state.server_mut(node);
         let memory = memory.as_mut().expect("a server that hears has a memory");
         let mut out = Outbox::default();
-        self.protocol.hear(&mut On { node, memory, disk }, notice, &mut out);
-        self.carry_out(state, node, out, port);
+        self.protocol.hear(&mut On { node, memory, disk }, report, &mut out);
+        self.execute(state, node, out, port);
     }
 
-    /// The servers but for one, clients left out.
+    /// All other servers, without the clients.
     fn others(&self, node: Node) -> impl Iterator<Item = Node> {
         let servers = (0..self.protocol.nodes()).filter(|other| !self.protocol.is_client(*other));
         servers.filter(move |other| *other != node)
     }
 }
 
-/// All messages on their way from one server to the other are lost.
-fn drop_words<P: Protocol>(
+/// Drops all messages in flight from the sender to the receiver.
+fn drop_in_flight<P: Protocol>(
     state: &mut State<P>,
     sender: Node,
     receiver: Node,
@@ -125,13 +141,13 @@ fn drop_words<P: Protocol>(
     });
 }
 
-/// Takes a booking back; says whether there was one.
-fn take<P: Protocol>(wanted: &Event<P>, port: &mut impl Port<P>) -> bool {
-    let is_there = Cell::new(false);
+/// Cancels a scheduled event. Returns whether it was scheduled.
+fn cancel<P: Protocol>(wanted: &Event<P>, port: &mut impl Port<P>) -> bool {
+    let was_scheduled = Cell::new(false);
     port.cancel_where(&|event| {
-        let is_it = event == wanted;
-        is_there.set(is_there.get() || is_it);
-        is_it
+        let is_match = event == wanted;
+        was_scheduled.set(was_scheduled.get() || is_match);
+        is_match
     });
-    is_there.get()
+    was_scheduled.get()
 }

@@ -3,28 +3,28 @@
 use super::protocol::{Envelope, Node, Period, Protocol};
 use kernel::Span;
 
-/// What a step was.
+/// Something that happened in a step.
 #[derive(Clone, Debug)]
 pub enum Fact<P: Protocol> {
-    /// A message went out.
+    /// A message was sent.
     Sent(Envelope<P>),
-    /// A message was taken in.
+    /// A message was received.
     Arrived(Envelope<P>),
     /// A message was lost.
     Lost(Envelope<P>, Loss),
     /// A message waits for a paused server or in a stalled link.
     Held(Envelope<P>),
-    /// A timer rang.
+    /// A timer fired.
     Rang(Node, P::Timer),
-    /// A record was written that nobody waits for.
+    /// A record was written without waiting for the disk.
     Wrote(Node, P::Record),
     /// A record is being written, and the server waits for the disk.
     Forcing(Node, P::Record),
     /// A record that was forced is on disk.
     Forced(Node, P::Record),
-    /// A server lost its memory, and so many records that had not reached the disk.
+    /// A server lost its memory, and this many records that had not reached the disk.
     Crashed(Node, u8),
-    /// The first was told that the second has crashed.
+    /// The first server detected that the second has crashed.
     Noticed(Node, Node),
     /// A server started again, from its disk.
     Restarted(Node),
@@ -38,9 +38,9 @@ pub enum Fact<P: Protocol> {
     Clogged(Node, Node),
     /// The link delivers messages again.
     Healed(Node, Node),
-    /// Something that lasted at a server has ended: what, its number, and how long it lasted.
+    /// A period has ended at a server: its kind, its number and its duration.
     Lasted(Node, Period, u16, Span),
-    /// A server has something to tell.
+    /// A server reports a fact of its protocol.
     News(Node, P::News),
 }
 

@@ -51,7 +51,7 @@ impl Environment {
     /// From the values of [`GROUND`], in its order.
     ///
     /// # Panics
-    /// When there are not as many.
+    /// If the number of values differs from the number of knobs.
     pub fn read(values: &[i64]) -> Environment {
         assert_eq!(values.len(), GROUND.len(), "as many values as parameters");
         let Values { delay, jitter, loss, copies, links, disk, repair } = Values::read(values);

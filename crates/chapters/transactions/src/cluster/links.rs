@@ -1,4 +1,4 @@
-//! Which links carry what is sent.
+//! Which links are partitioned or stalled.
 
 use super::protocol::{NODES, Node};
 

@@ -1,5 +1,5 @@
-//! Servers that crash, disks that survive, and links that lose messages: what all labs share whose
-//! servers talk to each other.
+//! Servers that crash, disks that survive, and links that lose messages. The labs whose servers exchange messages share
+//! this module.
 //!
 //! A lab says what its servers do ([`Protocol`], pure functions from inputs to effects); this
 //! module runs them as a model. A server has a memory and a disk. A crash erases the memory, and
@@ -7,19 +7,20 @@
 //! messages and may lose, duplicate and reorder them. A cut link loses every message, a stalled one
 //! makes them wait. A paused server does nothing, and its messages wait.
 //!
-//! Read [`protocol`] first, then `state`, then `driver`. `tests.rs` has a whole small protocol: an election.
+//! Read [`protocol`] first, then `state`, `driver` and `faults`. `tests.rs` has a whole small protocol: an election.
 
 mod action;
 mod detector;
 mod driver;
 pub(crate) mod fact;
+mod faults;
 mod history;
+mod inspect;
 pub mod knobs;
 mod links;
 mod model;
 mod nodes;
 mod port;
-mod portrait;
 pub mod protocol;
 pub mod real;
 mod state;
@@ -32,11 +33,11 @@ pub use detector::DetectorReport;
 pub use driver::{CRASHES, CUTS, Cluster, ERRANDS, Event, RESTARTS, budgets};
 pub use fact::{Fact, Loss};
 pub(crate) use history::History;
+pub use inspect::{Line, Resource, Waiting};
 pub use knobs::Environment;
 pub use links::Links;
 pub use nodes::Nodes;
 pub use port::Port;
-pub use portrait::{Line, Resource, Waiting};
 pub use protocol::{
     Effect, Envelope, Input, NODES, Node, On, Outbox, Period, Protocol, RandomDraw,
 };

@@ -1,9 +1,9 @@
-//! A cluster as the kernel sees it: what may be done, what it costs, and how it is called.
+//! A cluster as a model of the kernel: its actions, their budgets and their names.
 
 use super::action::{self, Action, Direction};
 use super::driver::{CRASHES, CUTS, Cluster, ERRANDS, Event, RESTARTS, lane};
 use super::fact::Fact;
-use super::portrait;
+use super::inspect;
 use super::protocol::{Envelope, Node, Protocol};
 use super::state::{Power, State};
 use super::words;
@@ -46,7 +46,7 @@ impl<P: Protocol> Model for Cluster<P> {
     fn actions(&self, state: &State<P>, out: &mut Vec<Action<P>>) {
         self.protocol.errands(&mut |node, errand| {
             let action = Action::Errand(node, errand);
-            if self.fits(state, &action) {
+            if self.is_enabled(state, &action) {
                 out.push(action);
             }
         });
@@ -57,7 +57,7 @@ impl<P: Protocol> Model for Cluster<P> {
             });
         }
         for a in 0..self.protocol.nodes() {
-            for b in (a + 1..self.protocol.nodes()).filter(|b| self.can_part(a, *b)) {
+            for b in (a + 1..self.protocol.nodes()).filter(|b| self.can_partition(a, *b)) {
                 let is_open = state.links.is_open(a, b) && state.links.is_open(b, a);
                 out.push(match is_open {
                     true => Action::Cut(a, b, Direction::Both),
@@ -68,7 +68,7 @@ impl<P: Protocol> Model for Cluster<P> {
     }
 
     fn accepts(&self, state: &State<P>, action: &Action<P>) -> bool {
-        self.fits(state, action)
+        self.is_enabled(state, action)
     }
 
     fn price(&self, action: &Action<P>) -> Option<Budget> {
@@ -153,7 +153,7 @@ impl<P: Protocol> Model for Cluster<P> {
     }
 
     fn outline(&self, state: &State<P>) -> Vec<Row> {
-        portrait::outline(&self.protocol, state)
+        inspect::outline(&self.protocol, state)
     }
 
     fn say(&self, fact: &Fact<P>) -> Said {
@@ -178,31 +178,31 @@ impl<P: Protocol> Model for Cluster<P> {
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// Whether a person can do this now.
-    fn fits(&self, state: &State<P>, action: &Action<P>) -> bool {
+    /// Whether the user can take this action now.
+    fn is_enabled(&self, state: &State<P>, action: &Action<P>) -> bool {
         let nodes = self.protocol.nodes();
         let power = |node: &Node| {
             (*node < nodes && !self.protocol.is_client(*node)).then(|| state.server(*node).power)
         };
         let links =
-            |a: Node, b: Node, ways: Direction, wanted: fn(&State<P>, Node, Node) -> bool| {
+            |a: Node, b: Node, direction: Direction, wanted: fn(&State<P>, Node, Node) -> bool| {
                 a.max(b) < nodes
-                    && self.can_part(a, b)
-                    && ways.of(a, b).any(|(from, to)| wanted(state, from, to))
+                    && self.can_partition(a, b)
+                    && direction.of(a, b).any(|(from, to)| wanted(state, from, to))
             };
         match action {
             Action::Crash(node) => power(node).is_some_and(|power| power != Power::Down),
             Action::Restart(node) => power(node) == Some(Power::Down),
             Action::Pause(node) => power(node) == Some(Power::Up),
             Action::Resume(node) => power(node) == Some(Power::Paused),
-            Action::Cut(a, b, ways) => {
-                links(*a, *b, *ways, |state, from, to| !state.links.is_cut(from, to))
+            Action::Cut(a, b, direction) => {
+                links(*a, *b, *direction, |state, from, to| !state.links.is_cut(from, to))
             }
-            Action::Clog(a, b, ways) => {
-                links(*a, *b, *ways, |state, from, to| state.links.is_open(from, to))
+            Action::Clog(a, b, direction) => {
+                links(*a, *b, *direction, |state, from, to| state.links.is_open(from, to))
             }
-            Action::Heal(a, b, ways) => {
-                links(*a, *b, *ways, |state, from, to| !state.links.is_open(from, to))
+            Action::Heal(a, b, direction) => {
+                links(*a, *b, *direction, |state, from, to| !state.links.is_open(from, to))
             }
             Action::Isolate(node) => {
                 power(node).is_some()

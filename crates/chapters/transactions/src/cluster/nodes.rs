@@ -12,19 +12,19 @@ impl Nodes {
         self.0 & bit(node) != 0
     }
 
-    /// The same, and a node.
+    /// This set with the node added.
     #[must_use]
     pub fn with(self, node: Node) -> Nodes {
         Nodes(self.0 | bit(node))
     }
 
-    /// The same, without a node.
+    /// This set with the node removed.
     #[must_use]
     pub fn without(self, node: Node) -> Nodes {
         Nodes(self.0 & !bit(node))
     }
 
-    /// What is in either.
+    /// The union of both sets.
     #[must_use]
     pub fn or(self, other: Nodes) -> Nodes {
         Nodes(self.0 | other.0)

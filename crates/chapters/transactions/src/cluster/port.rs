@@ -1,30 +1,29 @@
-//! A door to time, chance and the future that a cluster may share with others.
+//! The interface through which a cluster schedules events, draws random numbers and reads the time.
 
 use super::driver::Event;
 use super::fact::Fact;
 use super::protocol::Protocol;
 use kernel::{Budget, Cx, Delay, Draw, Model, Time, Wait};
 
-/// What a cluster needs of [`Cx`]: so that one world may hold several clusters, each behind a door
-/// of its own.
+/// The part of [`Cx`] that a cluster needs. One model can hold several clusters, each with a port of its own.
 pub trait Port<P: Protocol> {
-    /// Books an event; says nothing of equal ones.
+    /// Schedules an event, even if an equal one is scheduled.
     fn after(&mut self, wait: Wait, event: Event<P>);
-    /// Books an event unless an equal one is booked; says whether it did.
+    /// Schedules an event unless an equal one is scheduled. Returns whether it did.
     fn after_once(&mut self, wait: Wait, event: Event<P>) -> bool;
-    /// Removes every booking that `which` picks, and gives them to it one by one.
+    /// Calls `which` for each scheduled event, and cancels those that match.
     fn cancel_where(&mut self, which: &dyn Fn(&Event<P>) -> bool);
-    /// A number below `bound`.
+    /// A random number below `bound`.
     fn choose(&mut self, draw: Draw, bound: u32) -> u32;
-    /// Yes with probability `num / den`.
+    /// True with probability `num / den`.
     fn chance(&mut self, draw: Draw, num: u32, den: u32) -> bool;
-    /// A fault, while its budget lasts.
+    /// Whether a fault happens. The model checker injects one only while its budget lasts.
     fn fault(&mut self, budget: Budget, draw: Draw, num: u32, den: u32) -> bool;
-    /// A length of time.
-    fn delay(&mut self, draw: Draw, law: Delay) -> Wait;
-    /// The instant, where a run and not a search asks: to be kept beside the state or told.
+    /// Draws a delay from a distribution.
+    fn delay(&mut self, draw: Draw, distribution: Delay) -> Wait;
+    /// The current time in a run; `None` in a search. Use it only for facts and for data outside the fingerprint.
     fn instant(&mut self) -> Option<Time>;
-    /// Tells what happened.
+    /// Reports a fact.
     fn tell(&mut self, fact: Fact<P>);
 }
 
@@ -53,8 +52,8 @@ impl<P: Protocol, M: Model<Event = Event<P>, Fact = Fact<P>>> Port<P> for Cx<'_,
         Cx::fault(self, budget, draw, num, den)
     }
 
-    fn delay(&mut self, draw: Draw, law: Delay) -> Wait {
-        Cx::delay(self, draw, law)
+    fn delay(&mut self, draw: Draw, distribution: Delay) -> Wait {
+        Cx::delay(self, draw, distribution)
     }
 
     fn instant(&mut self) -> Option<Time> {

@@ -1,16 +1,15 @@
 //! What servers do, apart from how they are run.
 //!
-//! A role is a pure function: what a server knows, what is on its disk, and one input go in; what
-//! it knows then and a list of effects come out. It reads no clock, sends nothing and writes
-//! nothing itself. So one text is stepped by hand, searched and measured (the driver is
-//! [`super::Cluster`]), and runs for real between workers or processes (the drivers are sockets,
-//! files and timers). The form is known as *sans-IO*.
+//! A role is a pure function. It takes a server's memory, its disk and one input, and returns the new memory and a list
+//! of effects. It reads no clock, sends nothing and writes nothing itself. So the same code runs in the simulation and
+//! the model checker (the driver is [`super::Cluster`]), and between real workers or processes (the drivers use
+//! sockets, files and timers). This design is known as *sans-IO*.
 
 use super::detector::DetectorReport;
 use super::driver::Cluster;
 use super::fact::Fact;
 use super::history::History;
-use super::portrait::{Line, Resource, Waiting};
+use super::inspect::{Line, Resource, Waiting};
 use super::state::Server;
 use kernel::{Allowance, Delay, Law, Metric, Said};
 use std::fmt::Debug;
@@ -24,7 +23,7 @@ pub const NODES: usize = 8;
 
 /// A protocol: what each server of a cluster knows, keeps and does. The value is its parameters.
 pub trait Protocol: Clone + Ord + Hash + Debug + 'static {
-    /// What a server knows while it is up. A crash takes it away.
+    /// A server's state in memory, which a crash loses.
     type Memory: Clone + Eq + Hash + Debug;
     /// What its disk holds: the fold of all records that have reached it.
     type Disk: Clone + Eq + Hash + Debug;
@@ -32,11 +31,11 @@ pub trait Protocol: Clone + Ord + Hash + Debug + 'static {
     type Record: Clone + Ord + Hash + Debug;
     /// What is sent from server to server.
     type Message: Clone + Ord + Hash + Debug;
-    /// What a server waits for by itself.
+    /// A timer that a server can set.
     type Timer: Clone + Ord + Hash + Debug;
-    /// What a person may ask of a server, beside crashing it.
+    /// A request that the user can send to a node. Faults are not among them.
     type Errand: Clone + Ord + Hash + Debug;
-    /// What there is to tell, past tense.
+    /// A fact that a server reports, for the log, the laws and the metrics.
     type News: Clone + Debug;
 
     /// Raised whenever the same recipe gives another trace.
@@ -45,7 +44,7 @@ pub trait Protocol: Clone + Ord + Hash + Debug + 'static {
     const LAWS: &'static [Law<Cluster<Self>>];
     /// Numbers folded over facts.
     const METRICS: &'static [Metric<Cluster<Self>>];
-    /// What a search may spend: [`super::budgets`].
+    /// The model checker's budgets: [`super::budgets`].
     const BUDGETS: &'static [Allowance];
     /// What the number of a [`Period`] counts, in a word: "term", "lease".
     const NUMBERED: &'static str = "number";
@@ -54,30 +53,30 @@ pub trait Protocol: Clone + Ord + Hash + Debug + 'static {
     fn nodes(&self) -> u8;
     /// A node's name: "Server 1".
     fn name(&self, node: Node) -> &'static str;
-    /// Whether a node is outside of what may fail: a client of the system. It has no disk that
-    /// matters and is never crashed, paused or cut off. It speaks over a connection, which keeps
-    /// order and breaks with the server; what it hears may be lost.
+    /// Whether a node is a client of the system. A client keeps nothing on disk, and is never crashed, paused or
+    /// partitioned. It sends over a connection, which keeps the order and breaks when the server crashes. Messages to a
+    /// client may be lost.
     fn is_client(&self, node: Node) -> bool;
-    /// Whether the protocol ever sends from one to the other, either way: such a link can be cut.
+    /// Whether the two nodes ever exchange messages, in either direction. Only such a link can be cut.
     fn talk(&self, a: Node, b: Node) -> bool;
 
     /// The disk before anything was written to it.
     fn blank(&self, node: Node) -> Self::Disk;
-    /// A record has reached the disk.
+    /// Applies a record that has reached the disk.
     fn absorb(&self, node: Node, disk: &mut Self::Disk, record: &Self::Record);
 
-    /// A server starts, for the first time or after a crash: all that it knows, it has from its
-    /// disk. At the first start, an input may reach a server before these effects are carried out.
+    /// Starts a server, for the first time or after a crash, and recovers its memory from its disk. At the first start,
+    /// an input may reach the server before these effects are executed.
     fn boot(&self, node: Node, disk: &Self::Disk, out: &mut Outbox<Self>) -> Self::Memory;
-    /// A server gets an input. `luck` answers the [`RandomDraw`] of this input, and is zero without one.
+    /// Handles an input. `luck` is the result of this input's [`RandomDraw`], or zero without one.
     fn handle(&self, on: &mut On<'_, Self>, input: Input<Self>, luck: u32, out: &mut Outbox<Self>);
 
-    /// How long it takes until servers hear of a crash, where the protocol assumes that they do:
-    /// see [`DetectorReport`]. `None` where nobody is told, and silence may be anything.
+    /// How long the failure detector takes to report a crash: see [`DetectorReport`]. `None` if the protocol has no
+    /// detector, so that a crashed server looks the same as a slow one.
     fn detection(&self) -> Option<Delay> {
         None
     }
-    /// A server hears of a crash, or of a return.
+    /// Handles a report of a crash or a restart.
     fn hear(&self, on: &mut On<'_, Self>, notice: DetectorReport, out: &mut Outbox<Self>) {
         let _ = (on, notice, out);
     }
@@ -94,119 +93,118 @@ pub trait Protocol: Clone + Ord + Hash + Debug + 'static {
         history.fingerprint()
     }
 
-    /// What chance has to say in this input.
+    /// The random number that this input needs, if any.
     fn toss(&self, on: &On<'_, Self>, input: &Input<Self>) -> Option<RandomDraw> {
         let _ = (on, input);
         None
     }
-    /// How long a timer takes to ring, and the key of that draw (as of a [`RandomDraw`]).
+    /// The delay until a timer fires, and the key of that draw (as in a [`RandomDraw`]).
     fn wait(&self, timer: &Self::Timer) -> (Delay, u64);
 
-    /// Lists the errands that may be on offer, in a fixed order.
+    /// Lists all user requests, enabled or not, in a fixed order.
     fn errands(&self, offer: &mut dyn FnMut(Node, Self::Errand));
-    /// Whether a server that runs takes an errand now.
+    /// Whether a running server accepts a user request now.
     fn admits(&self, on: &Server<Self>, node: Node, errand: &Self::Errand) -> bool;
-    /// An errand in the text form of links: words of small letters, digits and hyphens.
+    /// A user request in the text form of links: words of lowercase letters, digits and hyphens.
     fn write_errand(&self, node: Node, errand: &Self::Errand) -> String;
     /// Reads what [`Protocol::write_errand`] wrote.
     fn read_errand(&self, text: &str) -> Option<(Node, Self::Errand)>;
-    /// An errand as a button says it.
+    /// The label of a user request's button.
     fn name_errand(&self, node: Node, errand: &Self::Errand) -> String;
 
-    /// A message in two or three words: it stands on the wire.
+    /// A message in two or three words, as the picture labels it.
     fn name_message(&self, message: &Self::Message) -> String;
     /// A timer in a few words.
     fn name_timer(&self, timer: &Self::Timer) -> String;
     /// A record as a line of the log.
     fn name_record(&self, record: &Self::Record) -> String;
-    /// A stretch in words: while it lasts, and afterwards.
-    fn name_stretch(&self, stretch: Period) -> (&'static str, &'static str) {
-        match stretch {
+    /// The names of a period: while it is open, and after it has ended.
+    fn name_stretch(&self, period: Period) -> (&'static str, &'static str) {
+        match period {
             Period::Locked => ("locked", "held a lock"),
             Period::InDoubt => ("in doubt", "was in doubt"),
             Period::HalfDone => ("half done", "was half done"),
         }
     }
-    /// Whether news are of a decision that is not taken back: a turning point of the run.
+    /// Whether a fact is an irrevocable decision. The diagrams mark those.
     fn is_decision(&self, news: &Self::News) -> bool;
-    /// News in plain words.
+    /// A fact in plain words.
     fn say(&self, node: Node, news: &Self::News) -> Said;
 
-    /// What a server knows, line by line, in an order that stays.
+    /// A server's memory as lines, in a stable order.
     fn show_memory(&self, node: Node, memory: &Self::Memory) -> Vec<Line> {
         let _ = (node, memory);
         Vec::new()
     }
-    /// What its log holds, oldest first, in the words of [`Protocol::name_record`] where it can be.
+    /// Its log as lines, oldest first, in the words of [`Protocol::name_record`] where possible.
     fn show_log(&self, node: Node, disk: &Self::Disk) -> Vec<Line> {
         let _ = (node, disk);
         Vec::new()
     }
-    /// What it has that can be taken and locked, in an order that stays; a lock that is there again
-    /// after a restart is held while the server is down, too.
+    /// Its resources, in a stable order. A lock that survives a restart also counts as held while the server is down.
     fn shelf(&self, node: Node, server: &Server<Self>) -> Vec<Resource> {
         let _ = (node, server);
         Vec::new()
     }
-    /// For whom it waits, and cannot go on without. Nobody waits while it is down.
+    /// The servers that it waits for and cannot continue without. A server that is down waits for none.
     fn waits(&self, node: Node, memory: &Self::Memory, disk: &Self::Disk) -> Vec<Waiting> {
         let _ = (node, memory, disk);
         Vec::new()
     }
 }
 
-/// The server that an input comes to.
+/// The server that handles an input.
 #[derive(Debug)]
 pub struct On<'a, P: Protocol> {
     /// Which it is.
     pub node: Node,
-    /// What it knows.
+    /// Its state in memory.
     pub memory: &'a mut P::Memory,
     /// What is on its disk.
     pub disk: &'a P::Disk,
 }
 
-/// A message with its way.
+/// A message with its sender and receiver.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Envelope<P: Protocol> {
-    /// Who sent it.
+    /// The sender.
     pub from: Node,
-    /// To whom.
+    /// The receiver.
     pub to: Node,
-    /// What it says.
+    /// The payload.
     pub message: P::Message,
 }
 
-/// What comes to a server.
+/// An input of a server.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Input<P: Protocol> {
     /// A message, and who sent it.
     Message(Node, P::Message),
-    /// A timer has rung. It is no longer set.
+    /// A timer has fired. It is no longer set.
     Timer(P::Timer),
     /// A record that was forced is on disk, and everything that was written before it.
     Durable(P::Record),
-    /// A person asks for something.
+    /// A request of the user.
     Errand(P::Errand),
 }
 
-/// A question to chance. Equal keys get equal answers in every system under one seed.
+/// A request for a random number. Under one seed, equal keys get equal numbers in every system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RandomDraw {
     /// A number below `bound`.
     Choose {
-        /// What it is about: a request's number.
+        /// The key of the draw, such as a request's number.
         key: u64,
-        /// How many answers there are.
+        /// The number of possible results.
         bound: u32,
     },
     /// One with probability `num / den`, else zero.
     Chance {
-        /// What it is about.
+        /// The key of the draw.
         key: u64,
-        /// Favourable cases.
+        /// The numerator.
         num: u32,
-        /// All cases.
+        /// The denominator.
         den: u32,
     },
 }
@@ -222,19 +220,19 @@ pub enum Effect<P: Protocol> {
     Force(P::Record),
     /// Sets a timer, unless it is set.
     Set(P::Timer),
-    /// Takes a timer back, where it is set.
+    /// Cancels a timer, if it is set.
     Cancel(P::Timer),
-    /// Something that takes time has begun, unless it has: the kind, and its number.
+    /// Begins the period of this kind and number, unless it is already open.
     Begin(Period, u16),
-    /// It has ended.
+    /// Ends the period of this kind and number.
     End(Period, u16),
 }
 
-/// What lasts, and is measured: by runs alone, since a search knows no time. A protocol has its
-/// own words for the three kinds: [`Protocol::name_stretch`].
+/// A kind of period whose duration is measured. Only runs measure it, because a search has no time. A protocol has its
+/// own names for the three kinds: [`Protocol::name_stretch`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Period {
-    /// A lock is held. It is still held while its server is down, if it is there again after that.
+    /// A lock is held. If the lock survives a restart, the time while its server is down counts too.
     Locked,
     /// A server waits for a decision that it may not take alone.
     InDoubt,
@@ -242,12 +240,12 @@ pub enum Period {
     HalfDone,
 }
 
-/// Where a role puts its effects and its news, in order.
+/// Collects a role's effects and facts, in order.
 #[derive(Debug)]
 pub struct Outbox<P: Protocol> {
-    /// What is to be done.
+    /// The effects to execute.
     pub effects: Vec<Effect<P>>,
-    /// What there is to tell.
+    /// The facts to report.
     pub news: Vec<P::News>,
 }
 
@@ -278,22 +276,22 @@ impl<P: Protocol> Outbox<P> {
         self.effects.push(Effect::Set(timer.into()));
     }
 
-    /// Takes a timer back.
+    /// Cancels a timer.
     pub fn cancel(&mut self, timer: impl Into<P::Timer>) {
         self.effects.push(Effect::Cancel(timer.into()));
     }
 
-    /// Something that takes time has begun, unless it has.
-    pub fn begin(&mut self, stretch: Period, number: u16) {
-        self.effects.push(Effect::Begin(stretch, number));
+    /// Begins a period, unless it is already open.
+    pub fn begin(&mut self, period: Period, number: u16) {
+        self.effects.push(Effect::Begin(period, number));
     }
 
-    /// It has ended.
-    pub fn end(&mut self, stretch: Period, number: u16) {
-        self.effects.push(Effect::End(stretch, number));
+    /// Ends a period.
+    pub fn end(&mut self, period: Period, number: u16) {
+        self.effects.push(Effect::End(period, number));
     }
 
-    /// Tells what happened.
+    /// Reports a fact.
     pub fn tell(&mut self, news: impl Into<P::News>) {
         self.news.push(news.into());
     }

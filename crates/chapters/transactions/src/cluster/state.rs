@@ -1,4 +1,4 @@
-//! All that there is at one step, but for what is booked.
+//! The state of a cluster, without its scheduled events.
 
 use super::driver::Event;
 use super::history::History;
@@ -6,40 +6,40 @@ use super::links::Links;
 use super::protocol::{NODES, Node, Period, Protocol};
 use kernel::{Aside, Time};
 
-/// All that there is at one step, but for what is booked.
+/// The state of a cluster, without its scheduled events.
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub struct State<P: Protocol> {
     /// By node.
     pub servers: Vec<Server<P>>,
-    /// Which links carry what is sent.
+    /// Which links are partitioned or stalled.
     pub links: Links,
-    /// What has arrived and must wait, in the order in which it came.
+    /// Events that wait for a paused server or a stalled link, in the order of their arrival.
     pub held: Vec<Event<P>>,
-    /// What lasts, oldest first.
+    /// The open periods, oldest first.
     pub lasting: Aside<Vec<OpenPeriod>>,
-    /// What was done so far.
+    /// Counters of messages and forced writes.
     pub tally: Aside<Tally>,
     /// How many messages each link has carried, by direction: the keys of their draws.
-    pub(super) carried: Aside<Carried>,
+    pub(super) message_counts: Aside<MessageCounts>,
     /// The observer's record, for laws.
     pub(crate) history: Aside<History>,
 }
 
-/// What was done so far.
+/// Counters of messages and forced writes.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Tally {
-    /// Messages sent, those that were lost with them.
+    /// Messages sent, including the lost ones.
     pub sent: u64,
     /// Records that a server forced, or is forcing.
     pub forced: u64,
 }
 
-/// Something that lasts.
+/// A period that has begun and not ended, such as a held lock.
 #[derive(Clone, Copy, Debug)]
 pub struct OpenPeriod {
     /// At which server.
     pub node: Node,
-    /// What.
+    /// Its kind.
     pub stretch: Period,
     /// Its number: see [`Protocol::NUMBERED`].
     pub number: u16,
@@ -49,10 +49,10 @@ pub struct OpenPeriod {
 
 /// Counts by sender and receiver; they wrap.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Carried([[u16; NODES]; NODES]);
+pub(super) struct MessageCounts([[u16; NODES]; NODES]);
 
-impl Carried {
-    /// Counts one message more; its number.
+impl MessageCounts {
+    /// Counts a message, and returns its number.
     pub(super) fn next(&mut self, from: Node, to: Node) -> u16 {
         let count = &mut self.0[usize::from(from)][usize::from(to)];
         *count = count.wrapping_add(1);
@@ -65,7 +65,7 @@ impl Carried {
 pub struct Server<P: Protocol> {
     /// Whether it runs.
     pub power: Power,
-    /// What it knows; `None` while it is down.
+    /// Its state in memory; `None` while it is down.
     pub memory: Option<P::Memory>,
     /// What its disk holds.
     pub disk: P::Disk,
@@ -96,7 +96,7 @@ pub struct PendingWrite<P: Protocol> {
 
 impl<P: Protocol> Clone for State<P> {
     fn clone(&self) -> State<P> {
-        let State { servers, links, held, lasting, tally, carried, history } = self;
+        let State { servers, links, held, lasting, tally, message_counts, history } = self;
         let (servers, held, lasting) = (servers.clone(), held.clone(), lasting.clone());
         State {
             servers,
@@ -104,7 +104,7 @@ impl<P: Protocol> Clone for State<P> {
             held,
             lasting,
             tally: *tally,
-            carried: *carried,
+            message_counts: *message_counts,
             history: history.clone(),
         }
     }
@@ -116,7 +116,7 @@ impl<P: Protocol> Clone for State<P> {
         self.held.clone_from(&source.held);
         self.lasting.0.clone_from(&source.lasting.0);
         self.tally = source.tally;
-        self.carried = source.carried;
+        self.message_counts = source.message_counts;
         self.history.0.clone_from(&source.history.0);
     }
 }
@@ -144,7 +144,7 @@ impl<P: Protocol> State<P> {
             held: Vec::new(),
             lasting: Aside::default(),
             tally: Aside::default(),
-            carried: Aside::default(),
+            message_counts: Aside::default(),
             history: Aside::default(),
         }
     }
@@ -154,7 +154,7 @@ impl<P: Protocol> State<P> {
         &self.servers[usize::from(node)]
     }
 
-    /// What a server knows; `None` while it is down.
+    /// A server's state in memory; `None` while it is down.
     pub fn memory(&self, node: Node) -> Option<&P::Memory> {
         self.server(node).memory.as_ref()
     }
@@ -164,7 +164,7 @@ impl<P: Protocol> State<P> {
         &self.server(node).disk
     }
 
-    /// Everybody is up and every link is open.
+    /// Whether every server is up and every link is open.
     pub fn is_calm(&self) -> bool {
         self.links.all_open() && self.servers.iter().all(|server| server.power == Power::Up)
     }
@@ -173,24 +173,24 @@ impl<P: Protocol> State<P> {
         &mut self.servers[usize::from(node)]
     }
 
-    /// Something has begun to last, unless it had before.
+    /// Opens a period, unless it is already open.
     pub(super) fn begin(&mut self, new: OpenPeriod) {
-        if self.place(new.node, new.stretch, new.number).is_none() {
+        if self.period_index(new.node, new.stretch, new.number).is_none() {
             self.lasting.0.push(new);
         }
     }
 
-    /// Something lasts no longer; since when it did.
-    pub(super) fn end(&mut self, node: Node, stretch: Period, number: u16) -> Option<Time> {
-        let at = self.place(node, stretch, number)?;
+    /// Closes a period, and returns when it began.
+    pub(super) fn end(&mut self, node: Node, period: Period, number: u16) -> Option<Time> {
+        let at = self.period_index(node, period, number)?;
         Some(self.lasting.0.remove(at).since)
     }
 
-    fn place(&self, node: Node, stretch: Period, number: u16) -> Option<usize> {
-        let is_it = |lasting: &OpenPeriod| {
-            (lasting.node, lasting.stretch, lasting.number) == (node, stretch, number)
+    fn period_index(&self, node: Node, period: Period, number: u16) -> Option<usize> {
+        let is_match = |lasting: &OpenPeriod| {
+            (lasting.node, lasting.stretch, lasting.number) == (node, period, number)
         };
-        self.lasting.0.iter().position(is_it)
+        self.lasting.0.iter().position(is_match)
     }
 
     /// Whether an event has to go on waiting for its server, or for its link.

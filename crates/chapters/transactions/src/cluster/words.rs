@@ -5,14 +5,14 @@ use super::fact::{Fact, Loss};
 use super::protocol::{Envelope, Node, Protocol};
 use kernel::{Said, Sign, Tone};
 
-fn written<P: Protocol>(protocol: &P, envelope: &Envelope<P>) -> String {
+fn describe_message<P: Protocol>(protocol: &P, envelope: &Envelope<P>) -> String {
     let Envelope { from, to, message } = envelope;
     let message = protocol.name_message(message);
     format!("{} → {}: {message}", protocol.name(*from), protocol.name(*to))
 }
 
 /// A record in a sentence. Its name begins with the number that it is about: “1 commit”.
-fn recorded<P: Protocol>(protocol: &P, record: &P::Record) -> String {
+fn describe_record<P: Protocol>(protocol: &P, record: &P::Record) -> String {
     let name = protocol.name_record(record);
     match name.split_once(' ') {
         Some((number, what)) => format!("{} {number}: {what}", P::NUMBERED),
@@ -20,11 +20,11 @@ fn recorded<P: Protocol>(protocol: &P, record: &P::Record) -> String {
     }
 }
 
-/// A booked event in a few words.
+/// A scheduled event in a few words.
 pub(super) fn name_event<P: Protocol>(protocol: &P, event: &Event<P>) -> String {
     let name = |node: &Node| protocol.name(*node);
     match event {
-        Event::Arrive(envelope) => written(protocol, envelope),
+        Event::Arrive(envelope) => describe_message(protocol, envelope),
         Event::Ring(node, timer) => format!("{}: {}", name(node), protocol.name_timer(timer)),
         Event::Disk(node) => format!("{}: record is on disk", name(node)),
         Event::Boot(node) => format!("{} starts", name(node)),
@@ -36,7 +36,7 @@ pub(super) fn name_event<P: Protocol>(protocol: &P, event: &Event<P>) -> String 
     }
 }
 
-/// What stands on a message's arrow, or at a node's mark.
+/// The caption of a message's arrow, or of a node's mark.
 pub(super) fn caption<P: Protocol>(protocol: &P, event: &Event<P>) -> String {
     match event {
         Event::Arrive(envelope) => protocol.name_message(&envelope.message),
@@ -67,7 +67,7 @@ pub(super) fn sign<P: Protocol>(protocol: &P, fact: &Fact<P>) -> Option<Sign> {
 /// A fact in plain words.
 pub(super) fn say<P: Protocol>(protocol: &P, fact: &Fact<P>) -> Said {
     let name = |node: &Node| protocol.name(*node);
-    let message = |envelope, what: &str| format!("{}{what}", written(protocol, envelope));
+    let message = |envelope, what: &str| format!("{}{what}", describe_message(protocol, envelope));
     match fact {
         Fact::Sent(envelope) => Said::plain(message(envelope, " sent")),
         Fact::Arrived(envelope) => Said::plain(message(envelope, " arrived")),
@@ -88,16 +88,18 @@ pub(super) fn say<P: Protocol>(protocol: &P, fact: &Fact<P>) -> Said {
             ..Said::plain(format!("{}: {}", name(node), protocol.name_timer(timer)))
         },
         Fact::Wrote(node, record) => {
-            let record = recorded(protocol, record);
+            let record = describe_record(protocol, record);
             Said::plain(format!("{} wrote “{record}”, not on disk yet", name(node)))
         }
         Fact::Forcing(node, record) => {
-            let record = recorded(protocol, record);
+            let record = describe_record(protocol, record);
             Said::plain(format!("{} forces “{record}” to disk, and waits", name(node)))
         }
-        Fact::Forced(node, record) => {
-            Said::plain(format!("{} has “{}” on disk", name(node), recorded(protocol, record)))
-        }
+        Fact::Forced(node, record) => Said::plain(format!(
+            "{} has “{}” on disk",
+            name(node),
+            describe_record(protocol, record)
+        )),
         Fact::Crashed(node, records_lost) => {
             let lost = match records_lost {
                 0 => String::new(),
@@ -126,8 +128,8 @@ pub(super) fn say<P: Protocol>(protocol: &P, fact: &Fact<P>) -> Said {
         Fact::Healed(from, to) => {
             Said::mark(Tone::Ok, format!("{} → {} is healed", name(from), name(to)))
         }
-        Fact::Lasted(node, stretch, number, span) => {
-            let (_, what) = protocol.name_stretch(*stretch);
+        Fact::Lasted(node, period, number, span) => {
+            let (_, what) = protocol.name_stretch(*period);
             Said::plain(format!("{} {what} for {span}, {} {number}", name(node), P::NUMBERED))
         }
         Fact::News(node, news) => protocol.say(*node, news),

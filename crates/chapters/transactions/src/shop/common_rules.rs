@@ -1,7 +1,7 @@
 //! The methods of `Protocol` that all protocols of the shop implement alike.
 
-/// Names nodes, takes customers' orders, and passes words on to the lab's module `words`. It stands in an
-/// `impl Protocol` of a type with a field `shop`, and uses that lab's types by their usual names.
+/// Names nodes, takes customers' orders, and delegates texts to the lab's module `words`. Use it in an `impl Protocol`
+/// of a type with a field `shop`. It refers to that lab's types by their usual names.
 macro_rules! common_rules {
     () => {
         fn name(&self, node: Node) -> &'static str {
@@ -45,7 +45,7 @@ macro_rules! common_rules {
             words::name_timer(timer)
         }
 
-        fn say(&self, node: Node, news: &News) -> Said {
+        fn say(&self, node: Node, news: &Self::News) -> Said {
             words::say(self, node, news)
         }
     };

@@ -8,7 +8,7 @@ use super::{COORDINATOR, DISHES, Number, Order, Outcome, Shop};
 use crate::cluster::{Outbox, Protocol, RandomDraw};
 use kernel::{Delay, Said, Tone};
 
-/// What customers know.
+/// The customers' state in memory.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub struct Customers {
     /// How many orders were placed.
@@ -17,39 +17,39 @@ pub struct Customers {
     pub open: Vec<Order>,
 }
 
-/// What customers say to the coordinator.
+/// The customers' request to the coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OrderRequest {
     /// What is ordered.
     pub order: Order,
-    /// Whether it was asked for before: then it is not started, if it is not known.
+    /// Whether this is a retry. A retry does not start an order that the coordinator does not know.
     pub again: bool,
     /// Every order below this number has its answer, so it may be forgotten.
     pub floor: Number,
 }
 
-/// What customers wait for.
+/// The customers' timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PendingOrder {
     /// The next order is due.
     Hunger(Number),
-    /// There is no answer yet.
+    /// The order has no answer yet, so the customer retries.
     Impatience(Number),
 }
 
-/// What there is to tell of customers.
+/// A fact that customers report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CustomerFact {
     /// An order was placed.
     Placed(Order),
-    /// Nobody orders now: as many orders are open as may be.
+    /// A customer cannot order, because the limit of open orders is reached.
     TurnedAway,
     /// An order has its answer.
     Answered(Order, Outcome),
 }
 
 impl Customers {
-    /// Books the first order, unless a person places the orders.
+    /// Sets the timer of the first order, unless the user places the orders.
     pub fn begin<P: Protocol<Timer: From<PendingOrder>>>(
         shop: &Shop,
         out: &mut Outbox<P>,
@@ -82,11 +82,11 @@ impl Customers {
         let order = Order { number: self.placed, dish };
         self.open.push(order);
         out.tell(CustomerFact::Placed(order));
-        self.ask(shop, order, false, out);
+        self.send_request(shop, order, false, out);
     }
 
-    /// Something that customers waited for has come. `luck` is the dish.
-    pub fn ring<P>(&mut self, shop: &Shop, wish: PendingOrder, luck: u32, out: &mut Outbox<P>)
+    /// Handles a timer. `luck` is the dish of a new order.
+    pub fn ring<P>(&mut self, shop: &Shop, timer: PendingOrder, luck: u32, out: &mut Outbox<P>)
     where
         P: Protocol<
                 Message: From<OrderRequest>,
@@ -94,7 +94,7 @@ impl Customers {
                 News: From<CustomerFact>,
             >,
     {
-        match wish {
+        match timer {
             PendingOrder::Hunger(nth) => {
                 self.order(shop, luck as u8, out);
                 out.set(PendingOrder::Hunger(nth.wrapping_add(1)));
@@ -102,7 +102,7 @@ impl Customers {
             PendingOrder::Impatience(number) => {
                 let order = self.open.iter().find(|order| order.number == number).copied();
                 if let Some(order) = order {
-                    self.ask(shop, order, true, out);
+                    self.send_request(shop, order, true, out);
                 }
             }
         }
@@ -120,7 +120,7 @@ impl Customers {
         }
     }
 
-    fn ask<P>(&self, shop: &Shop, order: Order, again: bool, out: &mut Outbox<P>)
+    fn send_request<P>(&self, shop: &Shop, order: Order, again: bool, out: &mut Outbox<P>)
     where
         P: Protocol<Message: From<OrderRequest>, Timer: From<PendingOrder>>,
     {
@@ -143,7 +143,7 @@ impl PendingOrder {
         }
     }
 
-    /// How long it takes, and the key of that draw.
+    /// The timer's delay, and the key of that draw.
     pub fn wait(self, shop: &Shop) -> (Delay, u64) {
         match self {
             PendingOrder::Hunger(nth) => (shop.pace(), u64::from(nth)),

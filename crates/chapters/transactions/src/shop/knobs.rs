@@ -1,10 +1,10 @@
-//! How much there is of everything, and how much is ordered, as knobs.
+//! The knobs for the shop's size and workload.
 
 use super::{DISHES, Number, Row, Service};
 use crate::cluster::{Node, knobs::GROUND};
 use kernel::{Delay, Knob, Range, Span};
 
-/// How much there is of everything, and how much is ordered.
+/// The shop's size and workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Shop {
     /// Services that take part, from 2 to 5.
@@ -17,7 +17,7 @@ pub struct Shop {
     pub riders: u8,
     /// Orders that customers have open at once, at most.
     pub at_once: u8,
-    /// The mean time between two orders, in milliseconds; zero where a hand places them.
+    /// The mean time between two orders, in milliseconds; zero if the user places them.
     pub pace_ms: u16,
     /// How long a customer waits for an answer before asking again, in milliseconds.
     pub patience_ms: u16,
@@ -58,7 +58,7 @@ kernel::knobs! {
 /// The knobs of [`Shop`], in the order of [`Shop::read`].
 pub const SHOP: [Knob; 9] = *Values::KNOBS.first_chunk().unwrap();
 
-/// A lab's own knobs, then those of the shop, then those of the ground.
+/// A lab's own knobs, then those of the shop, then those of the environment.
 pub const fn after<const OWN: usize, const ALL: usize>(own: [Knob; OWN]) -> [Knob; ALL] {
     assert!(ALL == OWN + SHOP.len() + GROUND.len(), "all parameters are as many as there are");
     let mut knobs = [SHOP[0]; ALL];
@@ -76,7 +76,7 @@ pub const fn after<const OWN: usize, const ALL: usize>(own: [Knob; OWN]) -> [Kno
     knobs
 }
 
-/// Turned knobs, and more of them: where both turn one, the later counts.
+/// Concatenates two lists of knob settings. If both set a knob, the later setting counts.
 pub const fn with<const A: usize, const B: usize, const C: usize>(
     one: [(&'static str, i64); A],
     other: [(&'static str, i64); B],
@@ -94,7 +94,7 @@ impl Shop {
     /// From the values of [`SHOP`], in its order.
     ///
     /// # Panics
-    /// When there are not as many.
+    /// If the number of values differs from the number of knobs.
     pub fn read(values: &[i64]) -> Shop {
         assert_eq!(values.len(), SHOP.len(), "as many values as parameters");
         let knob = Values::read(values);
@@ -163,7 +163,7 @@ impl Shop {
         (number % Number::from(self.at_once.max(1))) as Row
     }
 
-    /// The mean time between two orders.
+    /// The time between two orders.
     pub fn pace(&self) -> Delay {
         let mean = Span::millis(u64::from(self.pace_ms));
         Delay::Exponential { mean, most: Span::millis(10 * u64::from(self.pace_ms)) }
@@ -174,13 +174,13 @@ impl Shop {
         Delay::Exactly(Span::millis(u64::from(self.patience_ms)))
     }
 
-    /// How long a unit stays out.
+    /// How long it takes until a taken unit is available again.
     pub fn ride(&self) -> Delay {
         let half = u64::from(self.back_ms) / 2;
         Delay::Between(Span::millis(half), Span::millis(u64::from(self.back_ms) + half))
     }
 
-    /// What the word for a row is: "ramen", "rider 2", "account 1".
+    /// A row's name: "ramen", "rider 2", "account 1".
     pub fn row_name(&self, service: Service, row: Row) -> String {
         match service {
             Service::Inventory => DISHES[usize::from(row)].to_owned(),

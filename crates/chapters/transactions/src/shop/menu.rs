@@ -1,8 +1,8 @@
-//! What a person may ask for: that customers order a dish.
+//! The user's request: order a dish.
 
 use super::{Customers, DISHES, Shop};
 
-/// That customers order a dish.
+/// The user's request to order a dish.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PlaceOrder {
     /// Which dish.
@@ -32,7 +32,7 @@ impl PlaceOrder {
         Some(PlaceOrder { dish: u8::try_from(dish).ok()? })
     }
 
-    /// As a button says it.
+    /// The label of its button.
     pub fn name(self) -> String {
         format!("Order {}", DISHES[usize::from(self.dish)])
     }

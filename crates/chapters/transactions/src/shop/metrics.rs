@@ -1,6 +1,6 @@
 //! The metrics that all protocols of the shop have in common, under the same keys.
 
-use super::trade::{OrderProtocol, served};
+use super::order_protocol::{OrderProtocol, served};
 use super::{CustomerFact, Outcome};
 use crate::cluster::{Cluster, Fact, Period};
 use kernel::{Fold, Metric, Span};
@@ -44,12 +44,12 @@ pub fn committed<P: OrderProtocol>(fact: &Fact<P>) -> u64 {
     u64::from(answered(fact) == Some(Outcome::Commit))
 }
 
-/// Messages sent, those that are lost with them.
+/// Messages sent, including the lost ones.
 pub fn messages<P: OrderProtocol>(fact: &Fact<P>) -> u64 {
     u64::from(matches!(fact, Fact::Sent(_)))
 }
 
-/// Records that a server waits for.
+/// Forced writes that belong to an order.
 pub fn forced_writes<P: OrderProtocol>(fact: &Fact<P>) -> u64 {
     u64::from(matches!(fact, Fact::Forcing(_, record) if P::is_of_order(record)))
 }
@@ -59,10 +59,10 @@ pub fn lock_time<P: OrderProtocol>(fact: &Fact<P>) -> Option<Span> {
     lasted(fact, &[Period::Locked])
 }
 
-/// How long something of these kinds lasted.
+/// The duration of a period of one of these kinds.
 pub fn lasted<P: OrderProtocol>(fact: &Fact<P>, which: &[Period]) -> Option<Span> {
     match fact {
-        Fact::Lasted(_, stretch, _, span) => which.contains(stretch).then_some(*span),
+        Fact::Lasted(_, period, _, span) => which.contains(period).then_some(*span),
         _ => None,
     }
 }

@@ -1,9 +1,8 @@
 //! A food-delivery shop: what the labs of atomic commit share.
 //!
-//! An order takes a dish from the InventoryService and a rider from the DeliveryService, both or
-//! neither; by knob also the customer's money, points and a receipt. How the services agree is each
-//! lab's protocol; what they have ([`Table`]), who orders ([`Customers`]) and how much there is of
-//! everything ([`Shop`]) is here, so that protocols can be compared.
+//! An order takes a dish from the InventoryService and a rider from the DeliveryService, both or neither. A knob adds
+//! payment, loyalty points and a receipt. Each lab has its own protocol by which the services agree. They share the
+//! stock ([`Table`]), the clients ([`Customers`]) and the parameters ([`Shop`]), so that the protocols can be compared.
 
 mod blocked;
 mod common_rules;
@@ -11,11 +10,11 @@ pub mod customers;
 pub mod knobs;
 mod menu;
 pub mod metrics;
+mod order_protocol;
 pub(crate) mod outcomes;
-mod shelf;
+mod resources;
 pub(crate) mod steps;
 mod stock;
-mod trade;
 #[cfg(feature = "view")]
 pub mod view;
 
@@ -24,8 +23,8 @@ pub(crate) use common_rules::common_rules;
 pub use customers::{CustomerFact, Customers, OrderRequest, PendingOrder};
 pub use knobs::Shop;
 pub use menu::PlaceOrder;
+pub use order_protocol::{OrderProtocol, served};
 pub use stock::{Row, Shortage, Table};
-pub use trade::{OrderProtocol, served};
 
 use crate::cluster::Node;
 
@@ -66,9 +65,9 @@ pub struct Order {
 /// How an order ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Outcome {
-    /// Everything happens.
+    /// Every service does its part.
     Commit,
-    /// Nothing happens.
+    /// No service does its part.
     Abort,
 }
 

@@ -10,14 +10,14 @@ use lab_kit::steps::{Outcome, Script, facts};
 /// What the customer of an order was told, if anything.
 pub(crate) type Answer = Option<super::Outcome>;
 
-/// The first order on the menu that leads to such a frame is placed, and played up to that frame.
+/// Places the first order on the menu that leads to a matching frame, and plays up to that frame.
 pub(crate) fn order_until<M: Model>(
     script: &mut Script,
     shop: &Shop,
-    is_there: impl Fn(&Frame<'_, M>) -> bool,
+    is_reached: impl Fn(&Frame<'_, M>) -> bool,
 ) -> Option<()> {
     PlaceOrder::menu(shop).find_map(|order| {
-        script.attempt(|it| it.act(&order.write()).and_then(|()| it.until(&is_there)))
+        script.attempt(|it| it.act(&order.write()).and_then(|()| it.until(&is_reached)))
     })
 }
 
@@ -26,7 +26,7 @@ pub(crate) fn named(order: Order) -> String {
     ["order of ", DISHES[usize::from(order.dish)]].concat()
 }
 
-/// The news that a frame still has, the newest first.
+/// The protocol's facts that a frame still has, the newest first.
 pub(crate) fn news<'a, P: Protocol>(
     frame: &Frame<'a, Cluster<P>>,
 ) -> impl Iterator<Item = (Node, &'a P::News)> + use<'a, P> {
@@ -65,7 +65,7 @@ pub(crate) fn latest<'a, P: OrderProtocol>(
 pub(crate) fn outcome<P: OrderProtocol>(
     frame: &Frame<'_, Cluster<P>>,
     customers: &Customers,
-    tell: impl FnOnce(Order, Answer) -> Outcome,
+    describe: impl FnOnce(Order, Answer) -> Outcome,
 ) -> Option<Outcome> {
     let Some((order, answer)) =
         latest(customers, facts(frame).take_while(|fact| !is_fault_or_repair(fact)))
@@ -75,7 +75,7 @@ pub(crate) fn outcome<P: OrderProtocol>(
     };
     let events = frame.agenda.iter().map(|booked| &booked.event);
     let is_known = answer.is_some() || has_settled(frame.state, events, facts(frame));
-    Some(marked(if is_known { tell(order, answer) } else { under_way(order) }, order))
+    Some(marked(if is_known { describe(order, answer) } else { under_way(order) }, order))
 }
 
 pub(crate) fn marked(outcome: Outcome, order: Order) -> Outcome {
@@ -95,7 +95,7 @@ pub(crate) fn has_settled<'a, P: OrderProtocol>(
 ) -> bool {
     let is_up = |node: Node| state.server(node).power == Power::Up;
     // The last node is that of the customers, who talk only to the coordinator.
-    let is_in_vain =
+    let is_futile =
         |node: Node| usize::from(node) + 1 == state.servers.len() && !is_up(COORDINATOR);
     let mut is_idle = true;
     for event in events {
@@ -103,7 +103,7 @@ pub(crate) fn has_settled<'a, P: OrderProtocol>(
             // The services may still decide among themselves.
             Event::Arrive(it) if !is_up(COORDINATOR) && is_up(it.to) => return false,
             Event::Ring(from, _) | Event::Arrive(Envelope { from, .. }) => {
-                is_idle &= is_in_vain(*from);
+                is_idle &= is_futile(*from);
             }
             Event::Repair(_) | Event::Mend(..) => {}
             Event::Disk(_) | Event::Boot(_) | Event::Notice(..) => return false,

@@ -1,4 +1,4 @@
-//! What a service has, on its disk.
+//! A service's stock, on its disk.
 
 use super::{Number, Order, Service, Shop};
 use std::ops::Range;
@@ -9,10 +9,10 @@ pub type Row = u8;
 /// How many units a service has in each row, and which are out.
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub struct Table {
-    /// Units that are there, by row. Below zero something was taken that was not there.
+    /// Units in stock, by row. A negative count means that the row was oversold.
     pub left: Vec<i8>,
-    /// Units that orders have taken and not brought back, in the order of the numbers: one an
-    /// order, however often it was applied.
+    /// The units that orders have taken and not returned, by order number. An order has one entry, however often it was
+    /// applied.
     pub out: Vec<(Number, Row)>,
 }
 
@@ -35,7 +35,7 @@ impl Table {
         Table { left, out: Vec::new() }
     }
 
-    /// The rows of which an order wants one: of riders any will do, of the rest there is one.
+    /// The rows that can serve an order: any rider, but exactly one row of every other service.
     pub fn wanted(shop: &Shop, service: Service, order: Order) -> Range<Row> {
         match service {
             Service::Inventory => order.dish..order.dish + 1,
@@ -47,11 +47,11 @@ impl Table {
         }
     }
 
-    /// The row that an order wants and can have. `gone` says how many units of a row are taken and
-    /// not yet written, `is_locked` which rows another order has locked.
+    /// Chooses a free row for an order. `gone` counts the units of a row that are taken but not yet on disk.
+    /// `is_locked` says whether another order has locked a row.
     ///
     /// # Errors
-    /// Why there is none.
+    /// The reason why no row is available.
     pub fn choose(
         &self,
         shop: &Shop,
@@ -60,15 +60,15 @@ impl Table {
         gone: impl Fn(Row) -> i64,
         is_locked: impl Fn(Row) -> bool,
     ) -> Result<Row, Shortage> {
-        let there = |row: &Row| i64::from(self.left[usize::from(*row)]) > gone(*row);
-        let mut lack = Shortage::None;
-        for row in Table::wanted(shop, service, order).filter(there) {
+        let is_in_stock = |row: &Row| i64::from(self.left[usize::from(*row)]) > gone(*row);
+        let mut shortage = Shortage::None;
+        for row in Table::wanted(shop, service, order).filter(is_in_stock) {
             if !is_locked(row) {
                 return Ok(row);
             }
-            lack = Shortage::Locked;
+            shortage = Shortage::Locked;
         }
-        Err(lack)
+        Err(shortage)
     }
 
     /// An order takes a unit.
@@ -81,8 +81,8 @@ impl Table {
         }
     }
 
-    /// What an order has taken comes back: the rider from the ride, the dish cooked again, the
-    /// money refunded. Changes nothing where it took nothing.
+    /// Returns an order's unit to the stock: the rider is back, the dish is cooked again, or the money is refunded.
+    /// Does nothing if the order took nothing.
     pub fn give_back(&mut self, number: Number) {
         if let Some(at) = self.out.iter().position(|(other, _)| *other == number) {
             let (_, row) = self.out.remove(at);
@@ -90,7 +90,7 @@ impl Table {
         }
     }
 
-    /// Whether nothing was taken twice, or came from nowhere.
+    /// Whether the units in stock and the taken units of each row add up to its initial stock.
     pub fn is_conserved(&self, shop: &Shop, service: Service) -> bool {
         (0..shop.rows(service)).all(|row| {
             let out = self.out.iter().filter(|(_, other)| *other == row).count();

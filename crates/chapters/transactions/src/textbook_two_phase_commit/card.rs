@@ -5,7 +5,7 @@ use kernel::{Knob, Range};
 
 use super::model::{State, Steps, TextbookTwoPhaseCommit, is_undecided};
 use super::spec::{Action, Layout, RmState, Spec, TmState};
-use super::{counts, lesson, presets, telling};
+use super::{counts, lesson, presets, words};
 use lab_kit::check::tally::Tally;
 use lab_kit::{Card, Data, Lab, Lesson, Preset};
 
@@ -98,14 +98,14 @@ impl Lab for TextbookTwoPhaseCommit {
         let count = |is| self.spec.everybody().filter(|rm| state.rm(*rm) == is).count();
         let states = [RmState::Working, RmState::Prepared, RmState::Committed, RmState::Aborted];
         let counts = states.into_iter().filter(|is| count(*is) > 0);
-        let counts = counts.map(|is| format!("{} {}", count(is), telling::of_rm(is)));
+        let counts = counts.map(|is| format!("{} {}", count(is), words::of_rm(is)));
         let heard = self.spec.everybody().filter(|rm| state.tm_prepared(*rm)).count();
         let tm = match state.tm() {
             TmState::Init => format!(
                 "is undecided and knows that {heard} of {} are prepared",
                 self.spec.managers
             ),
-            decided => format!("has {}", telling::of_tm(decided)),
+            decided => format!("has {}", words::of_tm(decided)),
         };
         let counts = counts.collect::<Vec<_>>().join(", ");
         format!("The transaction manager {tm}. Resource managers: {counts}.")

@@ -4,7 +4,7 @@ use kernel::{Bag, Change, Holds, Law};
 
 use super::model::{Drawn, State, TextbookTwoPhaseCommit as Lab};
 use super::spec::{Layout, Rm, RmState};
-use super::telling;
+use super::words;
 
 /// The invariant, `TCConsistent`.
 pub const CONSISTENT: &str = "TCConsistent: no manager commits if another aborts";
@@ -23,7 +23,7 @@ pub(super) const LAWS: &[Law<Lab>] = &[
 ];
 
 fn consistent(model: &Lab, state: &State, _: &Bag<'_, Drawn>) -> Holds {
-    let first = |is| model.spec.first(state, is).map(telling::manager);
+    let first = |is| model.spec.first(state, is).map(words::manager);
     match (first(RmState::Committed), first(RmState::Aborted)) {
         (Some(one), Some(other)) => {
             Err(format!("{one} has committed, but {other} has aborted").into())
@@ -35,7 +35,7 @@ fn consistent(model: &Lab, state: &State, _: &Bag<'_, Drawn>) -> Holds {
 fn all_are(model: &Lab, state: &State, is: RmState) -> Holds {
     match model.spec.everybody().find(|rm| state.rm(*rm) != is) {
         Some(rm) => {
-            let (who, is) = (telling::manager(rm), telling::of_rm(state.rm(rm)));
+            let (who, is) = (words::manager(rm), words::of_rm(state.rm(rm)));
             Err(format!("{who} is {is}").into())
         }
         None => Ok(()),
@@ -55,7 +55,7 @@ fn implements(model: &Lab, change: &Change<'_, Lab>) -> Holds {
     if is_allowed(model, before, was, is) {
         return Ok(());
     }
-    let (who, was, is) = (telling::manager(rm), telling::of_rm(was), telling::of_rm(is));
+    let (who, was, is) = (words::manager(rm), words::of_rm(was), words::of_rm(is));
     Err(format!("{who} went from {was} to {is}, which transaction commit does not allow").into())
 }
 

@@ -27,12 +27,12 @@ mod presets;
 mod prototype_tests;
 mod questions;
 mod steps;
-mod telling;
 #[cfg(test)]
 mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+mod words;
 
 mod lesson {
     lab_kit::include_lesson!("src/textbook_two_phase_commit/lesson.md");

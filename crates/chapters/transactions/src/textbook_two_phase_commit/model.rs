@@ -4,7 +4,7 @@ use kernel::{Class, Cx, Draw, Figure, Law, Metric, Model, Row, Said, Search, Spa
 
 use super::laws::LAWS;
 use super::spec::{Action, Flat, Layout, Message, RmState, Spec, TmState};
-use super::telling;
+use super::words;
 
 /// The time from one step of the seed's to the next.
 pub const PACE: Span = Span::millis(480);
@@ -50,7 +50,7 @@ pub struct Fact {
     pub outcome: Option<RmState>,
 }
 
-const METRICS: &[Metric<TextbookTwoPhaseCommit>] = &telling::METRICS;
+const METRICS: &[Metric<TextbookTwoPhaseCommit>] = &words::METRICS;
 
 impl TextbookTwoPhaseCommit {
     /// The disjuncts that are enabled.
@@ -137,7 +137,7 @@ impl Model for TextbookTwoPhaseCommit {
     }
 
     fn say(&self, fact: &Fact) -> Said {
-        telling::say(fact)
+        words::say(fact)
     }
 
     fn name_event(&self, _: &Drawn) -> String {
@@ -145,15 +145,15 @@ impl Model for TextbookTwoPhaseCommit {
     }
 
     fn name_action(&self, action: &Action) -> String {
-        telling::name(*action)
+        words::name(*action)
     }
 
     fn write_action(&self, action: &Action) -> String {
-        telling::write(*action)
+        words::write(*action)
     }
 
     fn read_action(&self, state: &State, text: &str) -> Option<Action> {
-        self.enabled(state).into_iter().find(|action| telling::write(*action) == text)
+        self.enabled(state).into_iter().find(|action| words::write(*action) == text)
     }
 
     fn figures(&self, state: &State) -> Vec<Figure> {
@@ -169,18 +169,18 @@ impl Model for TextbookTwoPhaseCommit {
 
     fn outline(&self, state: &State) -> Vec<Row> {
         let tm = "transaction manager";
-        let mut rows = vec![Row::new(tm, "state", telling::of_tm(state.tm()))];
+        let mut rows = vec![Row::new(tm, "state", words::of_tm(state.tm()))];
         for rm in self.spec.everybody() {
             let heard = if state.tm_prepared(rm) { "prepared" } else { "nothing" };
             rows.push(Row::new(tm, format!("received from {}", rm + 1), heard));
         }
         for rm in self.spec.everybody() {
-            rows.push(Row::new(telling::manager(rm), "state", telling::of_rm(state.rm(rm))));
+            rows.push(Row::new(words::manager(rm), "state", words::of_rm(state.rm(rm))));
         }
         let messages = self.spec.everybody().map(Message::Prepared);
         for message in messages.chain([Message::Commit, Message::Abort]) {
             if state.sent(message) {
-                rows.push(Row::new("messages", telling::message(message), "sent"));
+                rows.push(Row::new("messages", words::message(message), "sent"));
             }
         }
         rows

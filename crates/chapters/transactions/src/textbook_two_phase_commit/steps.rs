@@ -2,7 +2,7 @@
 
 use super::model::{Fact, TextbookTwoPhaseCommit as Lab, is_undecided};
 use super::spec::{Action, Layout, Message, Rm, RmState};
-use super::telling::{self, manager};
+use super::words::{self, manager};
 use kernel::{Frame, Machine, Tone};
 use lab_kit::guide::Usage;
 use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
@@ -24,9 +24,9 @@ fn fault(script: &mut Script) -> Option<String> {
         Some(rm) => (Action::RmChooseToAbort(rm), ["Let ", &manager(rm), " abort alone"].concat()),
         None => (Action::TmAbort, "Abort after the votes".to_owned()),
     };
-    script.act(&telling::write(action))?;
+    script.act(&words::write(action))?;
     while let Some(action) = towards_commit(&script.frame::<Lab>()?) {
-        script.act(&telling::write(action))?;
+        script.act(&words::write(action))?;
     }
     Some(label)
 }
@@ -53,11 +53,9 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let fact = facts(&frame).next()?;
     let (tone, text) = ending(&frame, fact).unwrap_or_else(|| step(&frame, fact));
     let mark = match fact.action {
-        Action::TmCommit => telling::message(Message::Commit),
-        Action::TmAbort => telling::message(Message::Abort),
-        Action::RmPrepare(rm) | Action::TmRcvPrepared(rm) => {
-            telling::message(Message::Prepared(rm))
-        }
+        Action::TmCommit => words::message(Message::Commit),
+        Action::TmAbort => words::message(Message::Abort),
+        Action::RmPrepare(rm) | Action::TmRcvPrepared(rm) => words::message(Message::Prepared(rm)),
         Action::RmChooseToAbort(rm) | Action::RmRcvCommitMsg(rm) | Action::RmRcvAbortMsg(rm) => {
             manager(lone_abort(&frame).filter(|_| fact.outcome.is_some()).unwrap_or(rm))
         }
@@ -140,7 +138,7 @@ fn step(frame: &Frame<'_, Lab>, fact: &Fact) -> (Tone, String) {
         Action::RmRcvCommitMsg(rm) | Action::RmRcvAbortMsg(rm) => format!(
             "{} has received the decision, and has {}. Not every manager has done so yet.",
             manager(rm),
-            telling::of_rm(frame.state.rm(rm))
+            words::of_rm(frame.state.rm(rm))
         ),
     };
     (if is_undecided(frame.state) { Tone::Wait } else { Tone::Plain }, text)

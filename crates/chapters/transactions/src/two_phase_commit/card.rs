@@ -1,6 +1,8 @@
 //! What the page and the command line offer of the lab: its card, and how knobs make a model.
 
-use super::laws::{ALL_AGREE, BLOCKED, EVERY_YES, NO_LOCK_STAYS, counter, desk, half_done};
+use super::laws::{
+    ALL_AGREE, BLOCKED, EVERY_YES, NO_LOCK_STAYS, coordinator, half_done, participant,
+};
 use super::rules::{Agreement, KNOBS, TwoPhase};
 use super::{TwoPhaseCommit, lesson, presets, words};
 use crate::cluster::{Action, Power, State};
@@ -92,10 +94,10 @@ impl Lab for TwoPhaseCommit {
 
     fn sabotage(&self, state: &State<TwoPhase>) -> Option<Action<TwoPhase>> {
         let is_up = |node| state.server(node).power != Power::Down;
-        let is_open = desk(state).is_some_and(|desk| !desk.deals.is_empty());
+        let is_open = coordinator(state).is_some_and(|coordinator| !coordinator.deals.is_empty());
         let doubts = |node: &u8| {
-            counter(state, *node)
-                .is_some_and(|counter| counter.jobs.iter().any(|job| job.is_in_doubt()))
+            participant(state, *node)
+                .is_some_and(|participant| participant.jobs.iter().any(|job| job.is_in_doubt()))
         };
         let mut services = self.protocol.shop.services();
         if is_up(COORDINATOR) && (is_open || services.clone().any(|node| doubts(&node))) {

@@ -2,7 +2,7 @@
 //! acknowledge it. Each order is one transaction, and the shop's services are its participants.
 
 use super::journal::{CoordinatorLog, Record};
-use super::protocol::{Message, News, Reason, Timer};
+use super::protocol::{Message, ProtocolFact, Reason, Timer};
 use super::rules::{Agreement, Mistake, Presumption, TwoPhase};
 use crate::cluster::{Input, Node, Nodes, Outbox};
 use crate::shop::{Number, Order, OrderRequest, Outcome};
@@ -106,7 +106,7 @@ pub(super) fn boot(
             continue;
         }
         let outcome = line.decided.unwrap_or_else(|| {
-            out.tell(News::Decided(number, Outcome::Abort, Reason::Recovery));
+            out.tell(ProtocolFact::Decided(number, Outcome::Abort, Reason::Recovery));
             out.write(Record::Decided { number, outcome: Outcome::Abort, floor: log.floor });
             Outcome::Abort
         });
@@ -288,8 +288,8 @@ fn on_timeout(
     out: &mut Outbox<TwoPhase>,
 ) {
     match coordinator.deal(number).map(|transaction| transaction.phase) {
-        Some(Phase::Voting) if rules.errs(Mistake::Hopeful) => {
-            out.tell(News::Presumes(number));
+        Some(Phase::Voting) if rules.has_mistake(Mistake::Hopeful) => {
+            out.tell(ProtocolFact::Presumes(number));
             decide(rules, coordinator, number, Outcome::Commit, Reason::TimeOut, out);
         }
         Some(Phase::Working | Phase::Voting) => {
@@ -309,7 +309,7 @@ fn decide(
     out: &mut Outbox<TwoPhase>,
 ) {
     out.cancel(Timer::Gather(number));
-    out.tell(News::Decided(number, outcome, reason));
+    out.tell(ProtocolFact::Decided(number, outcome, reason));
     if rules.agreement == Agreement::None {
         answer_customer(rules, coordinator, number, outcome, out);
         coordinator.forget(number);
@@ -324,7 +324,7 @@ fn decide(
     match (outcome, rules.presumption) {
         (Outcome::Commit, _) | (_, Presumption::Nothing) => {
             out.force(record);
-            if outcome == Outcome::Commit && rules.errs(Mistake::Hasty) {
+            if outcome == Outcome::Commit && rules.has_mistake(Mistake::Hasty) {
                 send_all(rules, Nodes::default(), number, outcome, out);
             }
         }
@@ -411,7 +411,7 @@ fn on_ack(
     if transaction.heard.len() == u32::from(rules.shop.services) {
         out.write(Record::Ended(number));
         out.cancel(Timer::Repeat(number));
-        out.tell(News::Forgot(number));
+        out.tell(ProtocolFact::Forgot(number));
         coordinator.forget(number);
         if number >= coordinator.floor {
             coordinator.remember(number, outcome);

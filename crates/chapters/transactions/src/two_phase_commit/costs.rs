@@ -1,7 +1,7 @@
-//! What agreeing costs: records, forced writes and messages of one order in which nothing fails.
+//! The cost of the protocol: records, forced writes and messages of one order without faults.
 //!
-//! Mohan, Lindsay and Obermarck (ACM TODS 1986) count so. Nothing is assumed here: the roles
-//! themselves are run, on a network that loses nothing and disks that are at once done.
+//! Mohan, Lindsay and Obermarck (ACM TODS 1986) count the same way. The numbers come from running the roles themselves,
+//! with a network that loses nothing and disks without delay.
 
 use super::journal::{Disk, Record};
 use super::protocol::{Memory, Message};
@@ -13,13 +13,13 @@ use std::collections::VecDeque;
 /// What one order costs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cost {
-    /// What is presumed of an order that nobody remembers.
+    /// The presumed outcome of an order that the coordinator has forgotten.
     pub presumption: Presumption,
-    /// How the order ends; of an abort, one service says no and the others say yes.
+    /// How the order ends. In an abort, one service votes no and the others vote yes.
     pub outcome: Outcome,
     /// What the coordinator writes.
     pub coordinator: Writes,
-    /// What a service writes that says yes.
+    /// What a service that votes yes writes.
     pub service: Writes,
     /// Messages from the coordinator to such a service: prepare, and the decision.
     pub to_service: u32,
@@ -32,7 +32,7 @@ pub struct Cost {
 pub struct Writes {
     /// All records.
     pub records: u32,
-    /// Those whose writing is waited for.
+    /// The forced records.
     pub forced: u32,
 }
 
@@ -44,7 +44,7 @@ pub fn costs() -> Vec<Cost> {
     all.map(|(presumption, outcome)| cost(presumption, outcome)).collect()
 }
 
-/// Two services: the first says yes, and is counted.
+/// Two services. The first votes yes, and its costs are counted.
 const SHOP: Shop = Shop {
     services: 2,
     dishes: 1,
@@ -101,7 +101,7 @@ fn cost(presumption: Presumption, outcome: Outcome) -> Cost {
                     unwritten.drain(..).for_each(|record| rules.absorb(node, disk, &record));
                     inputs.push_back((node, Input::Durable(record)));
                 }
-                // Nothing takes long here.
+                // Timers and periods do not matter, because no time passes here.
                 Effect::Set(_) | Effect::Cancel(_) | Effect::Begin(..) | Effect::End(..) => {}
             }
         }

@@ -2,7 +2,7 @@
 //! files and clocks; and the judge of what came of it.
 
 use crate::cluster::real::{
-    Chain, Entry, Host, Judged, Past, Real, Step, Task, What, judge, merge,
+    Chain, Entry, Host, Judged, Past, Real, Step, Task, Trigger, judge, merge,
 };
 use crate::cluster::{Cluster, Input, Node, Protocol};
 use crate::shop::{Outcome, PlaceOrder};
@@ -197,11 +197,11 @@ fn run(cluster: &Cluster<TwoPhase>, seed: u64, storm: u32) -> Yard {
 fn run_with(
     cluster: &Cluster<TwoPhase>,
     storm: u32,
-    is_it: impl Fn(&Entry<TwoPhase>) -> bool,
+    is_match: impl Fn(&Entry<TwoPhase>) -> bool,
 ) -> (Yard, usize) {
     let found = (0..100).find_map(|seed| {
         let yard = run(cluster, seed, storm);
-        let at = yard.entries().iter().position(&is_it)?;
+        let at = yard.entries().iter().position(&is_match)?;
         Some((yard, at))
     });
     found.expect("one of a hundred runs has one")
@@ -279,7 +279,7 @@ fn refused(yard: &Yard, entries: Vec<Entry<TwoPhase>>) -> (u64, String) {
 /// What durable record an entry is of.
 fn durable(entry: &Entry<TwoPhase>) -> Option<Record> {
     match entry.what {
-        What::Input(Input::Durable(record)) => Some(record),
+        Trigger::Input(Input::Durable(record)) => Some(record),
         _ => None,
     }
 }
@@ -288,13 +288,13 @@ fn durable(entry: &Entry<TwoPhase>) -> Option<Record> {
 fn a_vote_that_was_changed_is_refused_where_it_is_heard_and_where_it_is_sent() {
     let cluster = cluster(&[("refusals", 0)]);
     let (yard, at) = run_with(&cluster, 0, |entry| {
-        matches!(entry.what, What::Input(Input::Message(_, Message::Vote(_, true))))
+        matches!(entry.what, Trigger::Input(Input::Message(_, Message::Vote(_, true))))
     });
     let mut entries = yard.entries();
-    let What::Input(Input::Message(from, Message::Vote(number, _))) = entries[at].what else {
+    let Trigger::Input(Input::Message(from, Message::Vote(number, _))) = entries[at].what else {
         unreachable!("it was just found")
     };
-    entries[at].what = What::Input(Input::Message(from, Message::Vote(number, false)));
+    entries[at].what = Trigger::Input(Input::Message(from, Message::Vote(number, false)));
     let (step, why) = refused(&yard, entries);
     assert_eq!(step, at as u64 + 1);
     assert!(why.starts_with("Coordinator receives") && why.contains("has not sent"), "{why}");
@@ -348,7 +348,7 @@ fn a_log_that_lacks_a_record_or_has_one_too_many_is_refused() {
     }
     let (yard, at) = run_with(&cluster, 100, |entry| entry.incarnation > 1);
     let mut entries = yard.entries();
-    let What::Boot(log) = &mut entries[at].what else { unreachable!("a node starts first") };
+    let Trigger::Boot(log) = &mut entries[at].what else { unreachable!("a node starts first") };
     log.sum ^= 1;
     let (step, why) = refused(&yard, entries);
     assert_eq!(step, at as u64 + 1);
@@ -370,7 +370,7 @@ fn nonsense_in_a_journal_is_refused_and_nothing_panics() {
         doctored[b].what = entries[a].what.clone();
         // Two that change nothing may have come either way round; a start is no input.
         let judged = judge(&yard.cluster, doctored, &yard.logs());
-        let is_start = |at: usize| matches!(entries[at].what, What::Boot(_));
+        let is_start = |at: usize| matches!(entries[at].what, Trigger::Boot(_));
         assert!(is_start(a) == is_start(b) || !judged.holds(), "{a} and {b}");
 
         let mut doctored = entries.clone();

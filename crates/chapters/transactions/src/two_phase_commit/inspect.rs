@@ -1,6 +1,6 @@
 //! What the picture shows of each server: its memory, its log and its locks.
 
-use super::coordinator::{Coordinator, Phase as DealPhase, Transaction};
+use super::coordinator::{Coordinator, Phase as CoordinatorPhase, Transaction};
 use super::journal::{CoordinatorLog, Store};
 use super::participant::{Job, Participant, Phase};
 use super::protocol::Memory;
@@ -11,12 +11,12 @@ use kernel::Tone;
 
 pub(super) fn memory(memory: &Memory) -> Vec<Line> {
     match memory {
-        Memory::Coordinator(desk) => desk.deals.iter().map(deal).collect(),
-        Memory::Service(counter) => {
-            let queued = counter.queue.iter().map(|(order, _)| {
+        Memory::Coordinator(coordinator) => coordinator.deals.iter().map(transaction).collect(),
+        Memory::Service(participant) => {
+            let queued = participant.queue.iter().map(|(order, _)| {
                 Line::plain(order.number, "waits for a lock").in_tone(Tone::Wait)
             });
-            counter.jobs.iter().map(job).chain(queued).collect()
+            participant.jobs.iter().map(job).chain(queued).collect()
         }
         Memory::Customers(customers) => {
             let open = customers.open.iter();
@@ -25,18 +25,22 @@ pub(super) fn memory(memory: &Memory) -> Vec<Line> {
     }
 }
 
-fn deal(deal: &Transaction) -> Line {
-    let (text, tone) = match deal.phase {
-        DealPhase::Working => (format!("sends work, {} done", deal.heard.len()), Tone::Wait),
-        DealPhase::Collecting => ("writes who takes part".to_owned(), Tone::Wait),
-        DealPhase::Voting => (format!("asks for votes, {} yes", deal.heard.len()), Tone::Wait),
-        DealPhase::Deciding(outcome) => (format!("writes {}", outcome.word()), Tone::Wait),
-        DealPhase::Telling(outcome) => {
+fn transaction(transaction: &Transaction) -> Line {
+    let (text, tone) = match transaction.phase {
+        CoordinatorPhase::Working => {
+            (format!("sends work, {} done", transaction.heard.len()), Tone::Wait)
+        }
+        CoordinatorPhase::Collecting => ("writes who takes part".to_owned(), Tone::Wait),
+        CoordinatorPhase::Voting => {
+            (format!("asks for votes, {} yes", transaction.heard.len()), Tone::Wait)
+        }
+        CoordinatorPhase::Deciding(outcome) => (format!("writes {}", outcome.word()), Tone::Wait),
+        CoordinatorPhase::Telling(outcome) => {
             let tone = if outcome == Outcome::Commit { Tone::Ok } else { Tone::Plain };
-            (format!("sends {}, {} acked", outcome.word(), deal.heard.len()), tone)
+            (format!("sends {}, {} acked", outcome.word(), transaction.heard.len()), tone)
         }
     };
-    Line::plain(deal.number, text).in_tone(tone)
+    Line::plain(transaction.number, text).in_tone(tone)
 }
 
 fn job(job: &Job) -> Line {
@@ -50,7 +54,7 @@ fn job(job: &Job) -> Line {
     Line::plain(job.order.number, text).in_tone(tone)
 }
 
-pub(super) fn ledger(ledger: &CoordinatorLog) -> Vec<Line> {
+pub(super) fn coordinator_log(log: &CoordinatorLog) -> Vec<Line> {
     let line = |line: &super::journal::Line| {
         let text = match (line.decided, line.has_ended) {
             (None, _) => "collecting".to_owned(),
@@ -60,7 +64,7 @@ pub(super) fn ledger(ledger: &CoordinatorLog) -> Vec<Line> {
         let tone = if line.decided == Some(Outcome::Commit) { Tone::Ok } else { Tone::Plain };
         Line::plain(line.number, text).in_tone(tone)
     };
-    ledger.lines.iter().map(line).collect()
+    log.lines.iter().map(line).collect()
 }
 
 pub(super) fn store(store: &Store) -> Vec<Line> {
@@ -75,7 +79,7 @@ pub(super) fn store(store: &Store) -> Vec<Line> {
     settled.chain(prepared).collect()
 }
 
-pub(super) fn shelf(
+pub(super) fn resources(
     rules: &TwoPhase,
     node: Node,
     server: &Server<TwoPhase>,
@@ -83,11 +87,11 @@ pub(super) fn shelf(
 ) -> Vec<Resource> {
     let service = Service::of(node);
     let holders = |row: Row| match &server.memory {
-        Some(Memory::Service(counter)) => {
-            let jobs = counter.jobs.iter().filter(|job| job.row == row && job.holds_lock());
+        Some(Memory::Service(participant)) => {
+            let jobs = participant.jobs.iter().filter(|job| job.row == row && job.holds_lock());
             jobs.map(|job| job.order.number).collect()
         }
-        // After a restart it locks again what it voted yes to.
+        // After a restart, the participant locks the rows of its prepared orders again.
         _ => {
             let prepared = store.prepared.iter().filter(|(_, locked)| *locked == row);
             prepared.map(|(order, _)| order.number).collect()
@@ -98,8 +102,8 @@ pub(super) fn shelf(
 
 pub(super) fn waits(rules: &TwoPhase, node: Node, memory: &Memory) -> Vec<Waiting> {
     match memory {
-        Memory::Coordinator(desk) => coordinator_waits(rules, desk),
-        Memory::Service(counter) => service_waits(rules, node, counter),
+        Memory::Coordinator(coordinator) => coordinator_waits(rules, coordinator),
+        Memory::Service(participant) => service_waits(rules, node, participant),
         Memory::Customers(customers) => {
             let open = customers.open.iter();
             let answer = |number| Waiting { on: COORDINATOR, why: format!("response to {number}") };
@@ -108,25 +112,25 @@ pub(super) fn waits(rules: &TwoPhase, node: Node, memory: &Memory) -> Vec<Waitin
     }
 }
 
-fn coordinator_waits(rules: &TwoPhase, desk: &Coordinator) -> Vec<Waiting> {
+fn coordinator_waits(rules: &TwoPhase, coordinator: &Coordinator) -> Vec<Waiting> {
     let mut waits = Vec::new();
-    for deal in &desk.deals {
-        let what = match deal.phase {
-            DealPhase::Working => "work on",
-            DealPhase::Voting => "vote on",
-            DealPhase::Telling(_) => "ack of",
-            DealPhase::Collecting | DealPhase::Deciding(_) => continue,
+    for transaction in &coordinator.deals {
+        let what = match transaction.phase {
+            CoordinatorPhase::Working => "work on",
+            CoordinatorPhase::Voting => "vote on",
+            CoordinatorPhase::Telling(_) => "ack of",
+            CoordinatorPhase::Collecting | CoordinatorPhase::Deciding(_) => continue,
         };
-        let missing = rules.shop.services().filter(|node| !deal.heard.has(*node));
-        let wait = |on| Waiting { on, why: format!("{what} {}", deal.number) };
+        let missing = rules.shop.services().filter(|node| !transaction.heard.has(*node));
+        let wait = |on| Waiting { on, why: format!("{what} {}", transaction.number) };
         waits.extend(missing.map(wait));
     }
     waits
 }
 
-fn service_waits(rules: &TwoPhase, node: Node, counter: &Participant) -> Vec<Waiting> {
+fn service_waits(rules: &TwoPhase, node: Node, participant: &Participant) -> Vec<Waiting> {
     let mut waits = Vec::new();
-    for job in counter.jobs.iter().filter(|job| job.is_in_doubt()) {
+    for job in participant.jobs.iter().filter(|job| job.is_in_doubt()) {
         let why = format!("decision on {}", job.order.number);
         waits.push(Waiting { on: COORDINATOR, why: why.clone() });
         if rules.is_cooperative {

@@ -1,4 +1,4 @@
-//! What is written down, and what the disks make of it.
+//! The log records, and the state on disk that results from them.
 
 use super::rules::{Presumption, TwoPhase};
 use crate::cluster::Node;
@@ -15,21 +15,21 @@ pub enum Record {
         number: Number,
         /// How it ends.
         outcome: Outcome,
-        /// Every order below has its answer.
+        /// Customers have the outcome of every order below this number.
         floor: Number,
     },
-    /// Coordinator: every participant knows.
+    /// Coordinator: every participant has acknowledged the decision.
     Ended(Number),
-    /// Service: it has locked a row and said yes.
+    /// Participant: it has locked a row and votes yes.
     Prepared {
         /// Which order.
         order: Order,
         /// What it has locked.
         row: Row,
-        /// Every order below has its answer.
+        /// Customers have the outcome of every order below this number.
         floor: Number,
     },
-    /// Service: it has done what was decided, to this row.
+    /// Participant: it has applied the decision to this row.
     Settled {
         /// Which order.
         number: Number,
@@ -38,7 +38,7 @@ pub enum Record {
         /// What was taken.
         row: Row,
     },
-    /// Service: what an order took is back.
+    /// Participant: the unit that an order took is in stock again.
     Back(Number),
 }
 
@@ -58,7 +58,7 @@ pub enum Disk {
 pub struct CoordinatorLog {
     /// By number.
     pub lines: Vec<Line>,
-    /// Every order below has its answer.
+    /// Customers have the outcome of every order below this number.
     pub floor: Number,
 }
 
@@ -69,20 +69,20 @@ pub struct Line {
     pub number: Number,
     /// What was decided; `None` while votes are collected.
     pub decided: Option<Outcome>,
-    /// Every participant knows, or will presume it.
+    /// Every participant has acknowledged the decision, or the decision is the presumed one.
     pub has_ended: bool,
 }
 
 /// A service's disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Store {
-    /// What it has.
+    /// Its stock.
     pub table: Table,
-    /// Orders that it has said yes to, with what it has locked for them, by number.
+    /// The prepared orders with their locked rows, by number.
     pub prepared: Vec<(Order, Row)>,
-    /// How orders ended, by number: one line an order, or a decision was changed.
+    /// The outcomes, by order number. Two entries for one order mean that a decision was changed.
     pub settled: Vec<(Number, Outcome)>,
-    /// Every order below has its answer.
+    /// Customers have the outcome of every order below this number.
     pub floor: Number,
 }
 
@@ -103,10 +103,10 @@ impl Disk {
         })
     }
 
-    /// A record has reached the disk.
+    /// Applies a record that has reached the disk.
     pub(super) fn absorb(&mut self, rules: &TwoPhase, record: &Record) {
         match self {
-            Disk::Coordinator(ledger) => ledger.absorb(rules, *record),
+            Disk::Coordinator(log) => log.absorb(rules, *record),
             Disk::Service(store) => store.absorb(*record),
             Disk::Customers => unreachable!("customers write nothing"),
         }
@@ -125,7 +125,7 @@ impl CoordinatorLog {
             Record::Decided { number, outcome, floor } => {
                 let line = self.line_mut(number);
                 line.decided = Some(outcome);
-                // Nobody acknowledges what every participant presumes.
+                // Under presumed commit, participants do not acknowledge a commit.
                 line.has_ended =
                     rules.presumption == Presumption::Commit && outcome == Outcome::Commit;
                 self.floor = self.floor.max(floor);
@@ -158,7 +158,7 @@ impl Store {
         self.settled.iter().find(|(other, _)| *other == number).map(|(_, outcome)| *outcome)
     }
 
-    /// Whether the disk says that this service has said yes to an order and knows no more.
+    /// Whether the disk has a yes vote for an order, and no outcome.
     pub fn is_prepared(&self, number: Number) -> bool {
         self.prepared.iter().any(|(order, _)| order.number == number)
     }

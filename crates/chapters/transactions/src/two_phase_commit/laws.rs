@@ -3,7 +3,7 @@
 use super::coordinator::{Coordinator, Transaction};
 use super::journal::{CoordinatorLog, Disk, Record, Store};
 use super::participant::{Participant, Phase};
-use super::protocol::{Memory, Message, News, Reason};
+use super::protocol::{Memory, Message, ProtocolFact, Reason};
 use super::rules::{Agreement, TwoPhase};
 use crate::cluster::{Cluster, Envelope, Event, Fact, History, Node, Power, State};
 use crate::shop::{COORDINATOR, Number, Outcome, Service, Shop, outcomes};
@@ -45,26 +45,26 @@ pub(super) fn store(state: &State<TwoPhase>, node: Node) -> &Store {
     }
 }
 
-/// What a service knows, while it is up.
-pub(super) fn counter(state: &State<TwoPhase>, node: Node) -> Option<&Participant> {
+/// A participant's state in memory, while it is up.
+pub(super) fn participant(state: &State<TwoPhase>, node: Node) -> Option<&Participant> {
     match state.memory(node)? {
-        Memory::Service(counter) => Some(counter),
+        Memory::Service(participant) => Some(participant),
         _ => None,
     }
 }
 
 /// What the coordinator has on its disk.
-pub(super) fn ledger(state: &State<TwoPhase>) -> &CoordinatorLog {
+pub(super) fn coordinator_log(state: &State<TwoPhase>) -> &CoordinatorLog {
     match state.disk(COORDINATOR) {
-        Disk::Coordinator(ledger) => ledger,
+        Disk::Coordinator(log) => log,
         _ => unreachable!("the coordinator has a coordinator's disk"),
     }
 }
 
-/// What the coordinator knows, while it is up.
-pub(super) fn desk(state: &State<TwoPhase>) -> Option<&Coordinator> {
+/// The coordinator's state in memory, while it is up.
+pub(super) fn coordinator(state: &State<TwoPhase>) -> Option<&Coordinator> {
     match state.memory(COORDINATOR)? {
-        Memory::Coordinator(desk) => Some(desk),
+        Memory::Coordinator(coordinator) => Some(coordinator),
         _ => None,
     }
 }
@@ -84,7 +84,7 @@ const WITHDREW_YES: u8 = outcomes::FREE_FLAG;
 
 /// Records an outcome once a server acts on it: at once if it does not wait for its disk.
 pub(super) fn observe(shop: &Shop, fact: &Fact<TwoPhase>, history: &mut History) {
-    if let Fact::News(node, News::DecidesAlone(number)) = *fact {
+    if let Fact::News(node, ProtocolFact::DecidesAlone(number)) = *fact {
         history.set(number, node, WITHDREW_YES);
     }
     if let Fact::Wrote(node, Record::Settled { number, outcome, .. })
@@ -120,12 +120,13 @@ fn every_yes(model: &Model, state: &State<TwoPhase>, _: &Bag<'_, Event<TwoPhase>
     if model.protocol.agreement == Agreement::None {
         return Ok(());
     }
-    let decided = ledger(state).lines.iter().filter(|line| line.decided == Some(Outcome::Commit));
+    let decided =
+        coordinator_log(state).lines.iter().filter(|line| line.decided == Some(Outcome::Commit));
     let settled = shop.services().flat_map(|node| &store(state, node).settled);
     let settled = settled.filter(|(_, outcome)| *outcome == Outcome::Commit);
     let committed = decided.map(|line| line.number).chain(settled.map(|(number, _)| *number));
     for number in committed {
-        if let Some(node) = shop.services().find(|node| !has_said_yes(state, *node, number)) {
+        if let Some(node) = shop.services().find(|node| !has_voted_yes(state, *node, number)) {
             let name = shop.name(node);
             return Err(
                 format!("order {number} is committed, but {name} has no record of a yes").into()
@@ -135,10 +136,12 @@ fn every_yes(model: &Model, state: &State<TwoPhase>, _: &Bag<'_, Event<TwoPhase>
     Ok(())
 }
 
-/// Whether a service has said yes to an order, and has not forgotten it.
-fn has_said_yes(state: &State<TwoPhase>, node: Node, number: Number) -> bool {
+/// Whether a service has voted yes to an order, and has not forgotten it.
+fn has_voted_yes(state: &State<TwoPhase>, node: Node, number: Number) -> bool {
     let store = store(state, node);
-    let phase = counter(state, node).and_then(|counter| counter.job(number)).map(|job| job.phase);
+    let phase = participant(state, node)
+        .and_then(|participant| participant.job(number))
+        .map(|job| job.phase);
     store.is_prepared(number)
         || state.history.0.has(number, node, WITHDREW_YES)
         || store.outcome(number) == Some(Outcome::Commit)
@@ -165,7 +168,7 @@ fn one_order_a_rider(
 ) -> Holds {
     let node = Service::Delivery.node();
     let out = store(state, node).table.out.iter().copied();
-    let jobs = counter(state, node).map_or(&[][..], |counter| &counter.jobs);
+    let jobs = participant(state, node).map_or(&[][..], |participant| &participant.jobs);
     let held = jobs.iter().filter(|job| job.holds_lock()).map(|job| (job.order.number, job.row));
     let mut rides: Vec<Option<Number>> = vec![None; usize::from(model.protocol.shop.riders)];
     for (number, rider) in out.chain(held) {
@@ -179,14 +182,16 @@ fn one_order_a_rider(
 
 fn nothing_in_doubt(model: &Model, state: &State<TwoPhase>, _: &Bag<'_, Event<TwoPhase>>) -> Holds {
     let shop = &model.protocol.shop;
-    if let Some(Transaction { number, .. }) = desk(state).and_then(|desk| desk.deals.first()) {
+    if let Some(Transaction { number, .. }) =
+        coordinator(state).and_then(|coordinator| coordinator.deals.first())
+    {
         return Err(format!("the coordinator has not finished order {number}").into());
     }
     for node in shop.services() {
-        let held = match counter(state, node) {
-            Some(counter) => {
-                let job = counter.jobs.iter().find(|job| job.holds_lock());
-                job.map(|job| job.order).or(counter.queue.first().map(|(order, _)| *order))
+        let held = match participant(state, node) {
+            Some(participant) => {
+                let job = participant.jobs.iter().find(|job| job.holds_lock());
+                job.map(|job| job.order).or(participant.queue.first().map(|(order, _)| *order))
             }
             None => store(state, node).prepared.first().map(|(order, _)| *order),
         };
@@ -203,9 +208,11 @@ fn committed_everywhere(
     state: &State<TwoPhase>,
     _: &Bag<'_, Event<TwoPhase>>,
 ) -> Holds {
-    let decided = ledger(state).lines.iter().map(|line| line.number);
+    let decided = coordinator_log(state).lines.iter().map(|line| line.number);
     let mut numbers = decided.chain(
-        desk(state).into_iter().flat_map(|desk| desk.answers.iter().map(|(number, _)| *number)),
+        coordinator(state)
+            .into_iter()
+            .flat_map(|coordinator| coordinator.answers.iter().map(|(number, _)| *number)),
     );
     let everywhere = |number| {
         let mut services = model.protocol.shop.services();
@@ -217,25 +224,26 @@ fn committed_everywhere(
 /// Whether a rider is out with an order, whether or not that has reached the disk.
 fn on_the_way(_: &Model, state: &State<TwoPhase>, _: &Bag<'_, Event<TwoPhase>>) -> Holds {
     let node = Service::Delivery.node();
-    let jobs = counter(state, node).map_or(&[][..], |counter| &counter.jobs);
+    let jobs = participant(state, node).map_or(&[][..], |participant| &participant.jobs);
     let is_out =
         !store(state, node).table.out.is_empty() || jobs.iter().any(|job| job.phase == Phase::Done);
     if is_out { Ok(()) } else { Err("no rider is on the way".into()) }
 }
 
 fn decided(facts: &[Fact<TwoPhase>], outcome: Outcome, why: Reason) -> Holds {
-    let is_it = |fact: &Fact<TwoPhase>| match fact {
-        Fact::News(_, News::Decided(_, what, reason)) => (*what, *reason) == (outcome, why),
+    let is_match = |fact: &Fact<TwoPhase>| match fact {
+        Fact::News(_, ProtocolFact::Decided(_, what, reason)) => (*what, *reason) == (outcome, why),
         _ => false,
     };
-    if facts.iter().any(is_it) { Ok(()) } else { Err("no order was decided like this".into()) }
+    if facts.iter().any(is_match) { Ok(()) } else { Err("no order was decided like this".into()) }
 }
 
 /// The coordinator is down, every service that is up is in doubt, and no decision is on its way.
 fn blocked(model: &Model, state: &State<TwoPhase>, booked: &Bag<'_, Event<TwoPhase>>) -> Holds {
-    let mut up = model.protocol.shop.services().filter_map(|node| counter(state, node)).peekable();
+    let mut up =
+        model.protocol.shop.services().filter_map(|node| participant(state, node)).peekable();
     let is_left = up.peek().is_some();
-    let in_doubt = |counter: &Participant| counter.jobs.iter().any(|job| job.is_in_doubt());
+    let in_doubt = |participant: &Participant| participant.jobs.iter().any(|job| job.is_in_doubt());
     let decides = |event: &Event<TwoPhase>| matches!(event, Event::Arrive(it) if matches!(it.message, Message::Decide(..)));
     let is_down = state.server(COORDINATOR).power == Power::Down;
     if is_down && is_left && up.all(in_doubt) && !booked.iter().any(decides) {

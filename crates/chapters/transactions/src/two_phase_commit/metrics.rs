@@ -1,7 +1,7 @@
 //! The metrics, and what of the protocol they count.
 
 use super::journal::Record;
-use super::protocol::{Message, News};
+use super::protocol::{Message, ProtocolFact};
 use super::rules::TwoPhase;
 use crate::cluster::Cluster;
 use crate::shop::metrics::{common, in_doubt};
@@ -14,14 +14,14 @@ pub(super) const METRICS: &[Metric<Cluster<TwoPhase>>] = &{
 };
 
 impl OrderProtocol for TwoPhase {
-    fn served(news: &News) -> Option<CustomerFact> {
+    fn served(news: &ProtocolFact) -> Option<CustomerFact> {
         match news {
-            News::Customers(served) => Some(*served),
+            ProtocolFact::Customers(fact) => Some(*fact),
             _ => None,
         }
     }
 
-    /// What Mohan and Lindsay count: prepare, vote, decision, acknowledgement; and asking in doubt.
+    /// What Mohan and Lindsay count: prepare, vote, decision and acknowledgement. Inquiries count too.
     fn is_of_protocol(message: &Message) -> bool {
         !matches!(
             message,

@@ -15,7 +15,7 @@
 //! breaks something else: see [`Mistake`](rules::Mistake).
 //!
 //! **What to try**: crash the coordinator while the votes are on their way. Then choose a mistake
-//! among the knobs, and let *Check* find the shortest way to a broken law.
+//! among the knobs, and let *Check* find the shortest counterexample.
 //!
 //! Read [`rules`] (the parameters), [`protocol`] (the messages), [`journal`] (the records),
 //! [`coordinator`] and [`participant`] (what they do), [`laws`](self) last.

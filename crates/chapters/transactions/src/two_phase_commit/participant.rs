@@ -5,7 +5,7 @@
 //! ended, it is *in doubt*: it holds its locks, and may decide nothing alone.
 
 use super::journal::{Record, Store};
-use super::protocol::{Message, News, Timer};
+use super::protocol::{Message, ProtocolFact, Timer};
 use super::rules::{Agreement, Mistake, TwoPhase};
 use crate::cluster::{Input, Node, Outbox, Period};
 use crate::shop::{COORDINATOR, Number, Order, Outcome, Row, Service, Shortage};
@@ -28,22 +28,22 @@ pub struct Job {
     pub row: Row,
     /// Customers have received the outcome of every order below this number.
     pub floor: Number,
-    /// How far it is.
+    /// Its phase.
     pub phase: Phase,
 }
 
-/// How far an order is at a service.
+/// The phase of an order at a participant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
     /// The row is locked.
     Working,
     /// Its yes is being forced to the log.
     Preparing,
-    /// It has said yes, and is in doubt.
+    /// It has voted yes, and is in doubt.
     Prepared,
     /// What was decided is being forced to the log.
     Settling(Outcome),
-    /// It is done and written, if not yet on disk: nothing is locked any more.
+    /// The order is committed and its lock is released. Its record may not be on disk yet.
     Done,
 }
 
@@ -59,12 +59,12 @@ impl Clone for Participant {
 }
 
 impl Job {
-    /// Whether it keeps others from its row.
+    /// Whether it holds the lock of its row.
     pub fn holds_lock(&self) -> bool {
         self.phase != Phase::Done
     }
 
-    /// Whether it has said yes and does not know the decision.
+    /// Whether it has voted yes and does not know the decision.
     pub fn is_in_doubt(&self) -> bool {
         self.phase == Phase::Prepared
     }
@@ -115,7 +115,7 @@ pub(super) fn boot(
         out.begin(Period::InDoubt, order.number);
         context.inquire(order.number, out);
     }
-    context.expect_back(out);
+    context.schedule_restock(out);
     participant
 }
 
@@ -141,24 +141,26 @@ pub(super) fn handle(
             context.on_inquiry(participant, from, number, out)
         }
         Input::Timer(Timer::Unasked(number)) => context.abort_alone(participant, number, out),
-        Input::Timer(Timer::InDoubt(number)) => context.doubt(participant, number, out),
+        Input::Timer(Timer::InDoubt(number)) => {
+            context.on_decision_timeout(participant, number, out)
+        }
         Input::Timer(Timer::Back(number)) => out.force(Record::Back(number)),
         Input::Durable(Record::Back(number)) => {
-            out.tell(News::Back(number));
+            out.tell(ProtocolFact::Back(number));
             context.grant(participant, out);
         }
         Input::Durable(Record::Prepared { order, .. }) => {
             context.vote(participant, order.number, out)
         }
         Input::Durable(Record::Settled { number, outcome, .. }) => {
-            context.settled(participant, number, outcome, out);
+            context.on_outcome_durable(participant, number, outcome, out);
         }
         _ => unreachable!("nothing else comes to a service"),
     }
 }
 
 impl Context<'_> {
-    /// An order wants something: it gets a row of its own, or waits, or cannot have it.
+    /// Locks a row for an order, or queues the order, or refuses it.
     fn work(
         &self,
         participant: &mut Participant,
@@ -183,7 +185,7 @@ impl Context<'_> {
                 Ok(row) => self.lock(participant, order, row, floor, out),
                 Err(Shortage::Locked) if self.rules.waits_for_locks => {
                     participant.queue.push((order, floor));
-                    out.tell(News::Queued(number));
+                    out.tell(ProtocolFact::Queued(number));
                     out.set(Timer::Unasked(number));
                 }
                 Err(shortage) => self.refuse(order, shortage, out),
@@ -194,7 +196,7 @@ impl Context<'_> {
     fn choose(&self, participant: &Participant, order: Order) -> Result<Row, Shortage> {
         let service = Service::of(self.node);
         let table = &self.store.table;
-        // What is done and not yet on disk is gone all the same.
+        // A committed unit is taken, even if its record is not on disk yet.
         let gone = |row: Row| {
             let is_gone = |job: &&Job| job.phase == Phase::Done && job.row == row;
             participant.jobs.iter().filter(is_gone).count() as i64
@@ -206,7 +208,7 @@ impl Context<'_> {
 
     fn refuse(&self, order: Order, shortage: Shortage, out: &mut Outbox<TwoPhase>) {
         let number = order.number;
-        out.tell(News::Lacking(number, shortage == Shortage::Locked));
+        out.tell(ProtocolFact::Lacking(number, shortage == Shortage::Locked));
         match self.rules.agreement {
             Agreement::TwoPhase => out.send(COORDINATOR, Message::Worked(number, false)),
             // Without a commit protocol, the order ends here.
@@ -225,7 +227,7 @@ impl Context<'_> {
         out: &mut Outbox<TwoPhase>,
     ) {
         let number = order.number;
-        out.tell(News::Locked(number, row));
+        out.tell(ProtocolFact::Locked(number, row));
         if self.rules.agreement == Agreement::None {
             // Without a commit protocol, the participant commits at once.
             let phase = Phase::Settling(Outcome::Commit);
@@ -261,7 +263,7 @@ impl Context<'_> {
                 job.phase = Phase::Preparing;
                 let Job { order, row, floor, .. } = *job;
                 let record = Record::Prepared { order, row, floor };
-                if self.rules.errs(Mistake::Forgetful) {
+                if self.rules.has_mistake(Mistake::Forgetful) {
                     out.write(record);
                     self.vote(participant, number, out);
                 } else {
@@ -273,7 +275,7 @@ impl Context<'_> {
         }
     }
 
-    /// Its yes is on disk.
+    /// Votes yes, now that the prepare record is written.
     fn vote(&self, participant: &mut Participant, number: Number, out: &mut Outbox<TwoPhase>) {
         if let Some(job) = participant.job_mut(number).filter(|job| job.phase == Phase::Preparing) {
             job.phase = Phase::Prepared;
@@ -284,7 +286,7 @@ impl Context<'_> {
     }
 
     fn send_vote(&self, number: Number, yes: bool, out: &mut Outbox<TwoPhase>) {
-        out.tell(News::Votes(number, yes));
+        out.tell(ProtocolFact::Votes(number, yes));
         out.send(COORDINATOR, Message::Vote(number, yes));
     }
 
@@ -298,27 +300,32 @@ impl Context<'_> {
         let queued = participant.queue.len();
         participant.queue.retain(|(order, _)| order.number != number);
         if participant.is_working(number) || participant.queue.len() < queued {
-            out.tell(News::GaveUp(number));
+            out.tell(ProtocolFact::GaveUp(number));
             self.release(participant, number, out);
             self.grant(participant, out);
         }
     }
 
-    /// It has voted yes and gets no decision.
-    fn doubt(&self, participant: &mut Participant, number: Number, out: &mut Outbox<TwoPhase>) {
+    /// The participant has voted yes, and no decision has come in time.
+    fn on_decision_timeout(
+        &self,
+        participant: &mut Participant,
+        number: Number,
+        out: &mut Outbox<TwoPhase>,
+    ) {
         if !participant.job(number).is_some_and(Job::is_in_doubt) {
             return;
         }
-        if self.rules.errs(Mistake::Impatient) {
-            out.tell(News::DecidesAlone(number));
-            self.settle(participant, number, Outcome::Abort, out);
+        if self.rules.has_mistake(Mistake::Impatient) {
+            out.tell(ProtocolFact::DecidesAlone(number));
+            self.apply_decision(participant, number, Outcome::Abort, out);
         } else {
             self.inquire(number, out);
         }
     }
 
     fn inquire(&self, number: Number, out: &mut Outbox<TwoPhase>) {
-        out.tell(News::Asks(number));
+        out.tell(ProtocolFact::Asks(number));
         out.send(COORDINATOR, Message::Inquire(number));
         if self.rules.is_cooperative {
             for peer in self.rules.shop.services().filter(|peer| *peer != self.node) {
@@ -339,16 +346,16 @@ impl Context<'_> {
         participant.queue.retain(|(order, _)| order.number != number);
         match participant.job(number).map(|job| job.phase) {
             Some(Phase::Settling(_) | Phase::Done) => {}
-            Some(_) => self.settle(participant, number, outcome, out),
+            Some(_) => self.apply_decision(participant, number, outcome, out),
             None => self.on_repeated_decision(number, outcome, out),
         }
     }
 
-    /// It holds nothing for this order: it is over here, or never was.
+    /// Handles a decision on an order without a job here: the order is finished, or never began.
     fn on_repeated_decision(&self, number: Number, outcome: Outcome, out: &mut Outbox<TwoPhase>) {
         let took = self.store.table.out.iter().find(|(other, _)| *other == number);
         if let (true, Outcome::Commit, Some((_, row))) =
-            (self.rules.errs(Mistake::Repeating), outcome, took)
+            (self.rules.has_mistake(Mistake::Repeating), outcome, took)
         {
             out.force(Record::Settled { number, outcome, row: *row });
             return;
@@ -360,13 +367,13 @@ impl Context<'_> {
         if is_known || outcome == Outcome::Commit {
             out.send(COORDINATOR, Message::Ack(number));
         } else {
-            // It is acknowledged when it can no longer be forgotten.
+            // The abort is acknowledged only when it is on disk.
             out.force(Record::Settled { number, outcome, row: 0 });
         }
     }
 
     /// Does what was decided.
-    fn settle(
+    fn apply_decision(
         &self,
         participant: &mut Participant,
         number: Number,
@@ -374,7 +381,7 @@ impl Context<'_> {
         out: &mut Outbox<TwoPhase>,
     ) {
         let job = participant.job_mut(number).expect("what is settled has a job");
-        let (row, was_promised) = (job.row, job.phase != Phase::Working);
+        let (row, was_prepared) = (job.row, job.phase != Phase::Working);
         out.cancel(Timer::Unasked(number));
         out.cancel(Timer::InDoubt(number));
         out.end(Period::InDoubt, number);
@@ -384,10 +391,10 @@ impl Context<'_> {
             out.force(record);
             return;
         }
-        if was_promised || outcome == Outcome::Commit {
+        if was_prepared || outcome == Outcome::Commit {
             out.write(record);
         }
-        out.tell(News::Settled(number, outcome));
+        out.tell(ProtocolFact::Settled(number, outcome));
         out.end(Period::Locked, number);
         match outcome {
             Outcome::Commit => job.phase = Phase::Done,
@@ -397,7 +404,7 @@ impl Context<'_> {
     }
 
     /// The outcome is on disk.
-    fn settled(
+    fn on_outcome_durable(
         &self,
         participant: &mut Participant,
         number: Number,
@@ -406,7 +413,7 @@ impl Context<'_> {
     ) {
         let is_first = participant.job(number).is_some();
         if is_first {
-            out.tell(News::Settled(number, outcome));
+            out.tell(ProtocolFact::Settled(number, outcome));
         }
         self.release(participant, number, out);
         if self.rules.agreement == Agreement::None {
@@ -443,15 +450,15 @@ impl Context<'_> {
         }
         participant.queue.retain(|(order, _)| order.number != number);
         self.release(participant, number, out);
-        // The next time it is asked, this is on disk.
+        // The participant answers a later inquiry, once this record is on disk.
         out.force(Record::Settled { number, outcome: Outcome::Abort, row: 0 });
         self.grant(participant, out);
     }
 
-    /// An order no longer holds a row here.
+    /// Removes an order's job, and releases its lock.
     fn release(&self, participant: &mut Participant, number: Number, out: &mut Outbox<TwoPhase>) {
         let store = self.store;
-        // What was done without waiting for the disk has reached it by now, or its job stays.
+        // The job of an unforced commit stays until its record has reached the disk.
         participant.jobs.retain(|job| {
             let is_over = job.phase == Phase::Done && store.outcome(job.order.number).is_some();
             job.order.number != number && !is_over
@@ -460,7 +467,7 @@ impl Context<'_> {
         out.cancel(Timer::InDoubt(number));
         out.end(Period::Locked, number);
         out.end(Period::InDoubt, number);
-        self.expect_back(out);
+        self.schedule_restock(out);
     }
 
     /// Grants free rows to the orders that wait for them.
@@ -477,8 +484,8 @@ impl Context<'_> {
         }
     }
 
-    /// What orders took comes back after a while.
-    fn expect_back(&self, out: &mut Outbox<TwoPhase>) {
+    /// Sets a timer for each taken unit, after which the unit is in stock again.
+    fn schedule_restock(&self, out: &mut Outbox<TwoPhase>) {
         if self.rules.shop.back_ms > 0 {
             for (number, _) in &self.store.table.out {
                 out.set(Timer::Back(*number));

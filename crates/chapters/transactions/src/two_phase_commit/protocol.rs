@@ -17,7 +17,7 @@ use kernel::{Allowance, Delay, Law, Metric, Said};
 
 pub use crate::shop::PlaceOrder;
 
-/// What a server knows while it is up.
+/// A server's state in memory, which a crash loses.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Memory {
     /// The coordinator's open orders.
@@ -28,17 +28,17 @@ pub enum Memory {
     Customers(Customers),
 }
 
-/// What is sent.
+/// A message between two nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Customers order, or ask again.
+    /// Customers place an order, or retry it.
     Asks(OrderRequest),
     /// Customers learn how their order ended.
     Answer(Number, Outcome),
-    /// A service is to look for what an order wants and lock it; every order below the floor is
-    /// over. Without a protocol it is to do it at once.
+    /// Asks a service to lock the row that an order needs. Every order below the number is finished. Without a
+    /// protocol, the service commits at once.
     Work(Order, Number),
-    /// It has, or cannot.
+    /// The reply to `Work`: whether the service has succeeded.
     Worked(Number, bool),
     /// Phase one: can you commit?
     Prepare(Number),
@@ -46,22 +46,22 @@ pub enum Message {
     Vote(Number, bool),
     /// Phase two.
     Decide(Number, Outcome),
-    /// It is on this service's disk.
+    /// The decision is on this service's disk.
     Ack(Number),
     /// A service in doubt asks how the order ended.
     Inquire(Number),
 }
 
 impl From<OrderRequest> for Message {
-    fn from(asks: OrderRequest) -> Message {
-        Message::Asks(asks)
+    fn from(request: OrderRequest) -> Message {
+        Message::Asks(request)
     }
 }
 
-/// What is waited for.
+/// A timer of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The next order, or an answer.
+    /// Customers: the next order, or a retry.
     Customers(PendingOrder),
     /// Coordinator: not every participant has answered.
     Gather(Number),
@@ -71,22 +71,22 @@ pub enum Timer {
     Unasked(Number),
     /// Service: it has voted yes and gets no decision.
     InDoubt(Number),
-    /// Service: what an order took comes back.
+    /// Service: the unit that an order took is in stock again.
     Back(Number),
 }
 
 impl From<PendingOrder> for Timer {
-    fn from(wish: PendingOrder) -> Timer {
-        Timer::Customers(wish)
+    fn from(timer: PendingOrder) -> Timer {
+        Timer::Customers(timer)
     }
 }
 
 /// Why an order ends as it does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// Every service said yes.
+    /// Every service voted yes.
     AllYes,
-    /// A service said no.
+    /// A service voted no.
     Refused,
     /// A service did not answer in time.
     TimeOut,
@@ -94,22 +94,22 @@ pub enum Reason {
     Recovery,
 }
 
-/// What there is to tell.
+/// A fact that a node reports, for the log, the laws and the metrics.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum News {
-    /// Of customers.
+pub enum ProtocolFact {
+    /// A fact of the customers.
     Customers(CustomerFact),
     /// A service has locked a row for an order.
     Locked(Number, u8),
-    /// A service cannot have what an order wants; whether only another order is in the way.
+    /// A service refuses an order. The flag says whether the only reason is another order's lock.
     Lacking(Number, bool),
     /// A service waits for another order's lock.
     Queued(Number),
-    /// A service gave an order's lock back before it was asked to prepare.
+    /// A service released an order's lock, because no “prepare” came in time.
     GaveUp(Number),
     /// A service votes.
     Votes(Number, bool),
-    /// A service in doubt asks.
+    /// A service in doubt asks for the outcome.
     Asks(Number),
     /// A service in doubt decides alone, which it may not.
     DecidesAlone(Number),
@@ -119,15 +119,15 @@ pub enum News {
     Decided(Number, Outcome, Reason),
     /// The coordinator counts a vote that it has not received.
     Presumes(Number),
-    /// Every participant knows: the coordinator forgets the order.
+    /// Every participant has acknowledged the decision, so the coordinator forgets the order.
     Forgot(Number),
-    /// What an order took is back.
+    /// The unit that an order took is in stock again.
     Back(Number),
 }
 
-impl From<CustomerFact> for News {
-    fn from(served: CustomerFact) -> News {
-        News::Customers(served)
+impl From<CustomerFact> for ProtocolFact {
+    fn from(fact: CustomerFact) -> ProtocolFact {
+        ProtocolFact::Customers(fact)
     }
 }
 
@@ -138,7 +138,7 @@ impl Protocol for TwoPhase {
     type Message = Message;
     type Timer = Timer;
     type Errand = PlaceOrder;
-    type News = News;
+    type News = ProtocolFact;
 
     const VERSION: u32 = 2;
     const NUMBERED: &'static str = "order";
@@ -184,7 +184,7 @@ impl Protocol for TwoPhase {
 
     fn boot(&self, node: Node, disk: &Disk, out: &mut Outbox<TwoPhase>) -> Memory {
         match disk {
-            Disk::Coordinator(ledger) => Memory::Coordinator(coordinator::boot(self, ledger, out)),
+            Disk::Coordinator(log) => Memory::Coordinator(coordinator::boot(self, log, out)),
             Disk::Service(store) => Memory::Service(participant::boot(self, node, store, out)),
             Disk::Customers => Memory::Customers(Customers::begin(&self.shop, out)),
         }
@@ -198,25 +198,27 @@ impl Protocol for TwoPhase {
         out: &mut Outbox<TwoPhase>,
     ) {
         match (&mut *on.memory, on.disk) {
-            (Memory::Coordinator(desk), Disk::Coordinator(ledger)) => {
-                coordinator::handle(self, desk, ledger, input, out);
+            (Memory::Coordinator(coordinator), Disk::Coordinator(log)) => {
+                coordinator::handle(self, coordinator, log, input, out);
             }
-            (Memory::Service(counter), Disk::Service(store)) => {
-                let here = participant::Context { rules: self, node: on.node, store };
-                participant::handle(&here, counter, input, luck != 0, out);
+            (Memory::Service(participant), Disk::Service(store)) => {
+                let context = participant::Context { rules: self, node: on.node, store };
+                participant::handle(&context, participant, input, luck != 0, out);
             }
-            (Memory::Customers(customers), _) => serve(self, customers, input, luck, out),
+            (Memory::Customers(customers), _) => {
+                handle_customers(self, customers, input, luck, out)
+            }
             _ => unreachable!("a server's memory and disk are of one role"),
         }
     }
 
     fn toss(&self, on: &On<'_, TwoPhase>, input: &Input<TwoPhase>) -> Option<RandomDraw> {
         match (input, &*on.memory) {
-            (Input::Timer(Timer::Customers(wish)), _) => wish.toss(&self.shop),
-            (Input::Message(_, message), Memory::Service(counter)) => {
+            (Input::Timer(Timer::Customers(timer)), _) => timer.toss(&self.shop),
+            (Input::Message(_, message), Memory::Service(participant)) => {
                 let number = match (message, self.agreement) {
                     (Message::Work(order, _), Agreement::None) => order.number,
-                    (Message::Prepare(number), _) if counter.is_working(*number) => *number,
+                    (Message::Prepare(number), _) if participant.is_working(*number) => *number,
                     _ => return None,
                 };
                 let num = u32::from(self.shop.refusal);
@@ -229,7 +231,7 @@ impl Protocol for TwoPhase {
     fn wait(&self, timer: &Timer) -> (Delay, u64) {
         let exactly = |span, number: Number| (Delay::Exactly(span), u64::from(number));
         match *timer {
-            Timer::Customers(wish) => wish.wait(&self.shop),
+            Timer::Customers(timer) => timer.wait(&self.shop),
             Timer::Gather(number) => exactly(self.time_out(), number),
             Timer::Repeat(number) | Timer::InDoubt(number) => exactly(self.ask_every(), number),
             Timer::Unasked(number) => exactly(self.time_out() + self.time_out(), number),
@@ -237,8 +239,11 @@ impl Protocol for TwoPhase {
         }
     }
 
-    fn is_decision(&self, news: &News) -> bool {
-        matches!(news, News::Decided(..) | News::DecidesAlone(_) | News::Settled(..))
+    fn is_decision(&self, news: &ProtocolFact) -> bool {
+        matches!(
+            news,
+            ProtocolFact::Decided(..) | ProtocolFact::DecidesAlone(_) | ProtocolFact::Settled(..)
+        )
     }
 
     fn show_memory(&self, _: Node, memory: &Memory) -> Vec<Line> {
@@ -247,7 +252,7 @@ impl Protocol for TwoPhase {
 
     fn show_log(&self, _: Node, disk: &Disk) -> Vec<Line> {
         match disk {
-            Disk::Coordinator(ledger) => inspect::ledger(ledger),
+            Disk::Coordinator(log) => inspect::coordinator_log(log),
             Disk::Service(store) => inspect::store(store),
             Disk::Customers => Vec::new(),
         }
@@ -255,7 +260,7 @@ impl Protocol for TwoPhase {
 
     fn shelf(&self, node: Node, server: &Server<TwoPhase>) -> Vec<Resource> {
         match &server.disk {
-            Disk::Service(store) => inspect::shelf(self, node, server, store),
+            Disk::Service(store) => inspect::resources(self, node, server, store),
             _ => Vec::new(),
         }
     }
@@ -266,7 +271,7 @@ impl Protocol for TwoPhase {
 }
 
 /// What customers do with an input.
-fn serve(
+fn handle_customers(
     rules: &TwoPhase,
     customers: &mut Customers,
     input: Input<TwoPhase>,
@@ -275,7 +280,7 @@ fn serve(
 ) {
     match input {
         Input::Errand(PlaceOrder { dish }) => customers.order(&rules.shop, dish, out),
-        Input::Timer(Timer::Customers(wish)) => customers.ring(&rules.shop, wish, luck, out),
+        Input::Timer(Timer::Customers(timer)) => customers.ring(&rules.shop, timer, luck, out),
         Input::Message(_, Message::Answer(number, outcome)) => {
             customers.answered(number, outcome, out);
         }
@@ -283,6 +288,6 @@ fn serve(
     }
 }
 
-// The released name.
+// The released names.
 #[doc(hidden)]
-pub use self::Reason as Why;
+pub use self::{ProtocolFact as News, Reason as Why};

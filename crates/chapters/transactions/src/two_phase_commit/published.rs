@@ -22,8 +22,8 @@ pub const TRIALS: &[Trial] = &[
 /// The cost of a committed order under the presumption of these knobs.
 fn commit(knobs: &[i64]) -> Result<Cost, String> {
     let presumption = TwoPhaseCommit::build(knobs, None)?.protocol.presumption;
-    let is_it = |cost: &Cost| cost.presumption == presumption && cost.outcome == Outcome::Commit;
-    costs().into_iter().find(is_it).ok_or_else(|| "no commit was counted".to_owned())
+    let is_match = |cost: &Cost| cost.presumption == presumption && cost.outcome == Outcome::Commit;
+    costs().into_iter().find(is_match).ok_or_else(|| "no commit was counted".to_owned())
 }
 
 const fn row(scene: &'static str, [coordinator, service, replies]: [f64; 3]) -> [Trial; 3] {

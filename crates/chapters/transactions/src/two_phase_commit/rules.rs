@@ -8,7 +8,7 @@ use kernel::{Knob, Range, Span};
 /// Two-phase commit, and what is done without it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TwoPhase {
-    /// How much there is of everything, and how much is ordered.
+    /// The shop's size and workload.
     pub shop: Shop,
     /// Whether the services agree before they act.
     pub agreement: Agreement,
@@ -20,9 +20,9 @@ pub struct TwoPhase {
     pub is_cooperative: bool,
     /// How long the coordinator waits for answers, in milliseconds.
     pub time_out_ms: u16,
-    /// How often questions and decisions are sent again, in milliseconds.
+    /// How often inquiries and decisions are resent, in milliseconds.
     pub ask_every_ms: u16,
-    /// What is done wrong.
+    /// The rule that the servers break.
     pub mistake: Mistake,
 }
 
@@ -126,7 +126,7 @@ impl TwoPhase {
         Span::millis(u64::from(self.time_out_ms))
     }
 
-    /// How often questions and decisions are sent again.
+    /// How often inquiries and decisions are resent.
     pub fn ask_every(&self) -> Span {
         Span::millis(u64::from(self.ask_every_ms))
     }
@@ -140,7 +140,7 @@ impl TwoPhase {
         }
     }
 
-    /// How an order ended of which the coordinator knows nothing.
+    /// The presumed outcome of an order that the coordinator does not know.
     pub fn presumed(&self) -> Outcome {
         match self.presumption {
             Presumption::Nothing | Presumption::Abort => Outcome::Abort,
@@ -148,7 +148,7 @@ impl TwoPhase {
         }
     }
 
-    pub(super) fn errs(&self, mistake: Mistake) -> bool {
+    pub(super) fn has_mistake(&self, mistake: Mistake) -> bool {
         self.mistake == mistake
     }
 }

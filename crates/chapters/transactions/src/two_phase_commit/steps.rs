@@ -1,8 +1,8 @@
 //! The three steps of *Play*: order a dish, crash the coordinator, and ask whether that can block everybody.
 
 use super::TwoPhaseCommit;
-use super::laws::{self, counter};
-use super::protocol::{Memory, News, Reason};
+use super::laws::{self, participant};
+use super::protocol::{Memory, ProtocolFact, Reason};
 use super::rules::{Agreement, TwoPhase};
 use crate::cluster::{Fact, Node, Power, State};
 use crate::shop::steps::{self, named, news, order_until};
@@ -19,7 +19,9 @@ fn fault(script: &mut Script) -> Option<String> {
     let shop = script.frame::<TwoPhaseCommit>()?.model.protocol.shop;
     let is_worst = |frame: &Frame<'_, TwoPhaseCommit>| match frame.model.protocol.agreement {
         Agreement::TwoPhase => in_doubt(&shop, frame.state).len() == shop.services().len(),
-        _ => laws::desk(frame.state).is_some_and(|desk| !desk.deals.is_empty()),
+        _ => {
+            laws::coordinator(frame.state).is_some_and(|coordinator| !coordinator.deals.is_empty())
+        }
     };
     order_until(script, &shop, is_worst)?;
     script.act("crash 0")?;
@@ -28,8 +30,9 @@ fn fault(script: &mut Script) -> Option<String> {
 
 /// The services that have voted yes and know no decision, each with its order.
 fn in_doubt(shop: &Shop, state: &State<TwoPhase>) -> Vec<(Node, Order)> {
-    let doubt =
-        |node| Some((node, counter(state, node)?.jobs.iter().find(|job| job.is_in_doubt())?.order));
+    let doubt = |node| {
+        Some((node, participant(state, node)?.jobs.iter().find(|job| job.is_in_doubt())?.order))
+    };
     shop.services().filter_map(doubt).collect()
 }
 
@@ -65,7 +68,9 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
 
 fn blocked(frame: &Frame<'_, TwoPhaseCommit>, doubts: &[(Node, Order)]) -> Outcome {
     let (shop, order) = (&frame.model.protocol.shop, doubts[0].1);
-    if !news(frame).any(|(_, news)| matches!(*news, News::Asks(number) if number == order.number)) {
+    if !news(frame)
+        .any(|(_, news)| matches!(*news, ProtocolFact::Asks(number) if number == order.number))
+    {
         return Outcome::pending(&format!(
             "The coordinator has crashed. Your {} waits for a decision.",
             named(order)
@@ -93,8 +98,8 @@ fn unanswered(frame: &Frame<'_, TwoPhaseCommit>, order: Order) -> Outcome {
     let agreed = result(1).filter(|it| shop.services().all(|node| result(node) == Some(*it)));
     // Services that had aborted before the restart did not follow the coordinator.
     let is_after_restart = facts(frame)
-        .take_while(|fact| !matches!(fact, Fact::News(_, News::Customers(_))))
-        .skip_while(|fact| !matches!(fact, Fact::News(_, News::Settled(..))))
+        .take_while(|fact| !matches!(fact, Fact::News(_, ProtocolFact::Customers(_))))
+        .skip_while(|fact| !matches!(fact, Fact::News(_, ProtocolFact::Settled(..))))
         .any(|fact| matches!(fact, Fact::Restarted(COORDINATOR)));
     if agreed == Some(shop::Outcome::Abort) && is_after_restart && state.is_calm() {
         let text = format!(
@@ -110,15 +115,19 @@ fn unanswered(frame: &Frame<'_, TwoPhaseCommit>, order: Order) -> Outcome {
 fn answered(frame: &Frame<'_, TwoPhaseCommit>, order: Order, result: shop::Outcome) -> Outcome {
     let (rules, name) = (&frame.model.protocol, named(order));
     let is_atomic = rules.agreement == Agreement::TwoPhase;
-    let reason = |(node, news): (Node, &News)| match *news {
-        News::Lacking(number, is_locked) if number == order.number => Some(match is_locked {
-            true => format!("another order has the lock at {}", rules.shop.name(node)),
-            false => format!("{} has no {} left", rules.shop.name(node), Service::of(node).unit()),
-        }),
-        News::Decided(number, _, Reason::TimeOut) if number == order.number => {
+    let reason = |(node, news): (Node, &ProtocolFact)| match *news {
+        ProtocolFact::Lacking(number, is_locked) if number == order.number => {
+            Some(match is_locked {
+                true => format!("another order has the lock at {}", rules.shop.name(node)),
+                false => {
+                    format!("{} has no {} left", rules.shop.name(node), Service::of(node).unit())
+                }
+            })
+        }
+        ProtocolFact::Decided(number, _, Reason::TimeOut) if number == order.number => {
             Some("a service did not answer in time".into())
         }
-        News::Votes(number, false) if number == order.number => {
+        ProtocolFact::Votes(number, false) if number == order.number => {
             Some(format!("{} voted no", rules.shop.name(node)))
         }
         _ => None,

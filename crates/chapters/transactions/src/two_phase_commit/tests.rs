@@ -34,8 +34,8 @@ fn a_commit_costs_what_is_published() {
 fn an_abort_costs_least_where_it_is_presumed() {
     let counted = costs();
     let of = |presumption| {
-        let is_it = |c: &&Cost| c.presumption == presumption && c.outcome == Outcome::Abort;
-        let cost = counted.iter().find(is_it).expect("it is counted");
+        let is_match = |c: &&Cost| c.presumption == presumption && c.outcome == Outcome::Abort;
+        let cost = counted.iter().find(is_match).expect("it is counted");
         let Cost { coordinator, service, .. } = cost;
         (coordinator.forced, service.forced, cost.to_service, cost.from_service)
     };

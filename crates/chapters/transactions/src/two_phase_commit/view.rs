@@ -3,8 +3,8 @@
 use super::TwoPhaseCommit;
 use super::coordinator::Phase;
 use super::costs::{Cost, Writes, costs};
-use super::laws::{desk, store};
-use super::protocol::{Message, News, Reason};
+use super::laws::{coordinator, store};
+use super::protocol::{Message, ProtocolFact, Reason};
 use super::real::REAL;
 use super::rules::{Agreement, Mistake, Presumption, TwoPhase};
 use crate::cluster::{Envelope, Fact};
@@ -58,7 +58,7 @@ pub(super) fn with_phases(mut board: Board, rules: &TwoPhase) -> Board {
         return Board { is_uncoordinated: true, ..board };
     }
     for part in &mut board.parts[1..] {
-        if part.has("commit") && !rules.errs(Mistake::Hopeful) {
+        if part.has("commit") && !rules.has_mistake(Mistake::Hopeful) {
             part.begin_with(PREPARED);
         }
         if part.has(PREPARED) {
@@ -74,7 +74,7 @@ fn board(source: &Source<'_, TwoPhase>, shown: &Shown) -> Board {
     let mut board = with_phases(Board::recalled(source, shown, PREPARED), rules);
     let order = board.order;
     rules.shop.services().for_each(|node| board.take(node, &store(state, node).table));
-    if let Some(deal) = desk(state).and_then(|desk| desk.deal(order)) {
+    if let Some(deal) = coordinator(state).and_then(|coordinator| coordinator.deal(order)) {
         let (heard, all) = (deal.heard.len(), rules.shop.services);
         match deal.phase {
             Phase::Working if board.is_uncoordinated => {
@@ -112,10 +112,10 @@ fn board(source: &Source<'_, TwoPhase>, shown: &Shown) -> Board {
                 board.parts[0].status =
                     (colour_of(it), ["restarted, no record: ", it.word()].concat());
             }
-            Fact::News(node, News::Votes(number, is_yes)) if number == order => {
+            Fact::News(node, ProtocolFact::Votes(number, is_yes)) if number == order => {
                 board.parts[usize::from(node)].votes(is_yes);
             }
-            Fact::News(node, News::Lacking(number, is_locked)) if number == order => {
+            Fact::News(node, ProtocolFact::Lacking(number, is_locked)) if number == order => {
                 let part = &mut board.parts[usize::from(node)];
                 if is_locked || board.is_uncoordinated {
                     part.vote = Some((Colour::Lost, "cannot"));
@@ -126,16 +126,16 @@ fn board(source: &Source<'_, TwoPhase>, shown: &Shown) -> Board {
                 }
             }
             // A participant that was not prepared writes no record of this, so its log does not show it.
-            Fact::News(node, News::Settled(number, Outcome::Abort)) if number == order => {
+            Fact::News(node, ProtocolFact::Settled(number, Outcome::Abort)) if number == order => {
                 let status = &mut board.parts[usize::from(node)].status;
                 if status.1.is_empty() {
                     *status = (colour_of(Outcome::Abort), "rolled back".to_owned());
                 }
             }
-            Fact::News(node, News::DecidesAlone(number)) if number == order => {
+            Fact::News(node, ProtocolFact::DecidesAlone(number)) if number == order => {
                 board.parts[usize::from(node)].status = (Colour::Lost, "aborted alone".to_owned());
             }
-            Fact::News(_, News::Decided(number, outcome, why)) if number == order => {
+            Fact::News(_, ProtocolFact::Decided(number, outcome, why)) if number == order => {
                 decision = Some(outcome);
                 decided(&mut board, outcome, why);
             }

@@ -1,4 +1,4 @@
-//! Messages, records and timers as words, for runs for real.
+//! The text form of messages, records and timers, for real runs.
 
 use super::journal::Record;
 use super::protocol::{Message, Timer};
@@ -141,7 +141,7 @@ impl Wire for Timer {
     }
 }
 
-/// What a node plays.
+/// A node's role.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Role {
     Coordinator,
@@ -172,10 +172,10 @@ impl TwoPhase {
         row < self.shop.rows(Service::of(node))
     }
 
-    fn hears_message(&self, from: Role, to: Role, message: &Message) -> bool {
+    fn accepts_message(&self, from: Role, to: Role, message: &Message) -> bool {
         use Role::{Coordinator, Customers, Service};
         match (from, to, message) {
-            (Customers, Coordinator, Message::Asks(asks)) => self.is_on_the_menu(asks.order),
+            (Customers, Coordinator, Message::Asks(request)) => self.is_on_the_menu(request.order),
             (Coordinator, Service, Message::Work(order, _)) => self.is_on_the_menu(*order),
             (Coordinator, Customers, Message::Answer(number, _))
             | (Coordinator, Service, Message::Prepare(number) | Message::Decide(number, _))
@@ -194,7 +194,7 @@ impl TwoPhase {
         }
     }
 
-    fn hears_timer(&self, role: Role, timer: Timer) -> bool {
+    fn accepts_timer(&self, role: Role, timer: Timer) -> bool {
         let (whose, number) = match timer {
             Timer::Customers(PendingOrder::Hunger(number) | PendingOrder::Impatience(number)) => {
                 (Role::Customers, number)
@@ -214,9 +214,9 @@ impl Real for TwoPhase {
         match input {
             Input::Message(from, message) => {
                 let from = self.role(*from).filter(|_| *from != node);
-                from.is_some_and(|from| self.hears_message(from, role, message))
+                from.is_some_and(|from| self.accepts_message(from, role, message))
             }
-            Input::Timer(timer) => self.hears_timer(role, *timer),
+            Input::Timer(timer) => self.accepts_timer(role, *timer),
             Input::Durable(record) => self.keeps(node, record),
             Input::Errand(PlaceOrder { dish }) => {
                 role == Role::Customers && *dish < self.shop.dishes
@@ -235,9 +235,9 @@ impl Real for TwoPhase {
                 self.is_on_the_menu(*order) && self.has_row(node, *row)
             }
             (Some(Role::Service), Record::Settled { number, outcome, row }) => {
-                // What comes to nothing may never have had a row.
-                let is_bare = *outcome == Outcome::Abort && *row == 0;
-                self.is_placed(*number) && (is_bare || self.has_row(node, *row))
+                // An aborted order may never have had a row.
+                let has_no_row = *outcome == Outcome::Abort && *row == 0;
+                self.is_placed(*number) && (has_no_row || self.has_row(node, *row))
             }
             _ => false,
         }

@@ -1,7 +1,7 @@
 //! How messages, timers, records and events are called, and what the log says of them.
 
 use super::journal::Record;
-use super::protocol::{Message, News, Reason, Timer};
+use super::protocol::{Message, ProtocolFact, Reason, Timer};
 use super::rules::{Agreement, TwoPhase};
 use crate::cluster::{Cluster, Node, Power, State};
 use crate::shop::{OrderRequest, Outcome, Service};
@@ -30,7 +30,7 @@ pub(super) fn name_message(message: &Message) -> String {
 
 pub(super) fn name_timer(timer: &Timer) -> String {
     match timer {
-        Timer::Customers(wish) => wish.name(),
+        Timer::Customers(timer) => timer.name(),
         Timer::Gather(number) => format!("timeout for order {number}"),
         Timer::Repeat(number) => format!("no ack for order {number} yet"),
         Timer::Unasked(number) => format!("no “prepare” for order {number}"),
@@ -50,48 +50,50 @@ pub(super) fn name_record(record: &Record) -> String {
     }
 }
 
-pub(super) fn say(rules: &TwoPhase, node: Node, news: &News) -> Said {
+pub(super) fn say(rules: &TwoPhase, node: Node, news: &ProtocolFact) -> Said {
     let name = rules.shop.name(node);
     let toned = |tone: Tone, text: String| Said { tone, ..Said::plain(text) };
     match *news {
-        News::Customers(served) => served.say(),
-        News::Locked(number, row) => {
+        ProtocolFact::Customers(fact) => fact.say(),
+        ProtocolFact::Locked(number, row) => {
             let row = rules.shop.row_name(Service::of(node), row);
             toned(Tone::Lock, format!("{name} locked {row} for order {number}"))
         }
-        News::Lacking(number, true) => {
+        ProtocolFact::Lacking(number, true) => {
             toned(Tone::Wait, format!("{name} refuses order {number}: another order has the lock"))
         }
-        News::Lacking(number, false) if rules.agreement == Agreement::TwoPhase => {
+        ProtocolFact::Lacking(number, false) if rules.agreement == Agreement::TwoPhase => {
             let unit = Service::of(node).unit();
             toned(Tone::Wait, format!("{name} votes no to order {number}: it has no {unit} left"))
         }
-        News::Lacking(number, false) => {
+        ProtocolFact::Lacking(number, false) => {
             toned(Tone::Wait, format!("{name} cannot do its part of order {number}"))
         }
-        News::Queued(number) => {
+        ProtocolFact::Queued(number) => {
             toned(Tone::Wait, format!("{name}: order {number} waits for a lock"))
         }
-        News::GaveUp(number) => {
+        ProtocolFact::GaveUp(number) => {
             toned(Tone::Wait, format!("{name} gives up order {number}: no “prepare” came in time"))
         }
-        News::Votes(number, true) => Said::plain(format!("{name} votes yes to order {number}")),
-        News::Votes(number, false) => {
+        ProtocolFact::Votes(number, true) => {
+            Said::plain(format!("{name} votes yes to order {number}"))
+        }
+        ProtocolFact::Votes(number, false) => {
             toned(Tone::Wait, format!("{name} votes no to order {number}"))
         }
-        News::Asks(number) => toned(
+        ProtocolFact::Asks(number) => toned(
             Tone::Wait,
             format!("{name} is in doubt about order {number} and asks how it ended"),
         ),
-        News::DecidesAlone(number) => Said::mark(
+        ProtocolFact::DecidesAlone(number) => Said::mark(
             Tone::Lost,
             format!("{name} aborts order {number} alone, though it voted yes"),
         ),
-        News::Settled(number, outcome) => {
+        ProtocolFact::Settled(number, outcome) => {
             let tone = if outcome == Outcome::Commit { Tone::Ok } else { Tone::Plain };
             toned(tone, format!("{name} has {} order {number}", outcome.done()))
         }
-        News::Decided(number, outcome, why) => {
+        ProtocolFact::Decided(number, outcome, why) => {
             let why = match why {
                 Reason::AllYes => "every participant said yes",
                 Reason::Refused => "a participant said no",
@@ -101,13 +103,15 @@ pub(super) fn say(rules: &TwoPhase, node: Node, news: &News) -> Said {
             let tone = if outcome == Outcome::Commit { Tone::Ok } else { Tone::Wait };
             Said::mark(tone, format!("{name} decides to {} order {number}: {why}", outcome.word()))
         }
-        News::Presumes(number) => {
+        ProtocolFact::Presumes(number) => {
             Said::mark(Tone::Lost, format!("{name} counts a missing vote on order {number} as yes"))
         }
-        News::Forgot(number) => Said::plain(format!(
+        ProtocolFact::Forgot(number) => Said::plain(format!(
             "{name} has every acknowledgement of order {number} and forgets it"
         )),
-        News::Back(number) => Said::plain(format!("{name}: what order {number} took is back")),
+        ProtocolFact::Back(number) => {
+            Said::plain(format!("{name}: what order {number} took is back"))
+        }
     }
 }
 
@@ -115,13 +119,13 @@ pub(super) fn say(rules: &TwoPhase, node: Node, news: &News) -> Said {
 pub(super) fn summary(model: &Cluster<TwoPhase>, state: &State<TwoPhase>) -> String {
     let shop = &model.protocol.shop;
     let doubt = |node: &Node| {
-        super::laws::counter(state, *node)
-            .is_some_and(|counter| counter.jobs.iter().any(|job| job.is_in_doubt()))
+        super::laws::participant(state, *node)
+            .is_some_and(|participant| participant.jobs.iter().any(|job| job.is_in_doubt()))
     };
     let in_doubt: Vec<&str> = shop.services().filter(doubt).map(|node| shop.name(node)).collect();
     let down = (0..shop.nodes()).filter(|node| state.server(*node).power == Power::Down);
     let down: Vec<&str> = down.map(|node| shop.name(node)).collect();
-    let open = super::laws::desk(state).map_or(0, |desk| desk.deals.len());
+    let open = super::laws::coordinator(state).map_or(0, |coordinator| coordinator.deals.len());
     let list = |names: &[&str]| if names.is_empty() { "none".to_owned() } else { names.join(", ") };
     let orders = if open == 1 { "order is" } else { "orders are" };
     format!(

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use command_kit::output::{law_json, law_line};
 use kernel::{Kind, Span, Verdict};
-use labs_transactions::cluster::real::{Entry, Judged, What};
+use labs_transactions::cluster::real::{Entry, Judged, Trigger};
 use labs_transactions::cluster::{Cluster, Input, Protocol};
 use labs_transactions::two_phase_commit::rules::TwoPhase;
 use serde_json::{Value, json};
@@ -27,7 +27,7 @@ impl Report<'_> {
     /// Records that a disk has forced.
     fn forced(&self) -> usize {
         let is_forced =
-            |entry: &&Entry<TwoPhase>| matches!(entry.what, What::Input(Input::Durable(_)));
+            |entry: &&Entry<TwoPhase>| matches!(entry.what, Trigger::Input(Input::Durable(_)));
         self.entries.iter().filter(is_forced).count()
     }
 
@@ -45,7 +45,7 @@ impl Report<'_> {
         let what = entry.what.say(protocol, entry.node);
         let restarts = until
             .iter()
-            .filter(|entry| entry.incarnation > 1 && matches!(entry.what, What::Boot(_)));
+            .filter(|entry| entry.incarnation > 1 && matches!(entry.what, Trigger::Boot(_)));
         Some((step, format!("{}: {what}", protocol.name(entry.node)), restarts.count()))
     }
 

@@ -13,7 +13,7 @@ use kernel::Draw;
 use kernel::rng::{self, Draws};
 use labs_transactions::cluster::Cluster;
 use labs_transactions::shop::{CustomerFact, Outcome};
-use labs_transactions::two_phase_commit::protocol::{News, PlaceOrder};
+use labs_transactions::two_phase_commit::protocol::{PlaceOrder, ProtocolFact};
 use labs_transactions::two_phase_commit::rules::TwoPhase;
 
 use super::crew::{Crew, Ear, Word};
@@ -58,7 +58,7 @@ pub struct Seen {
 /// What is received while it runs.
 enum Heard {
     Role(Word),
-    Customers(Vec<News>, Option<Status>),
+    Customers(Vec<ProtocolFact>, Option<Status>),
     /// The customers' own node has failed.
     Failed(anyhow::Error),
     Interrupted,
@@ -200,11 +200,11 @@ impl Watch<'_> {
                 self.status = status.or(self.status);
                 for news in news {
                     match news {
-                        News::Customers(CustomerFact::Placed(_)) => self.seen.placed += 1,
-                        News::Customers(CustomerFact::Answered(_, Outcome::Commit)) => {
+                        ProtocolFact::Customers(CustomerFact::Placed(_)) => self.seen.placed += 1,
+                        ProtocolFact::Customers(CustomerFact::Answered(_, Outcome::Commit)) => {
                             self.seen.committed += 1;
                         }
-                        News::Customers(CustomerFact::Answered(_, Outcome::Abort)) => {
+                        ProtocolFact::Customers(CustomerFact::Answered(_, Outcome::Abort)) => {
                             self.seen.aborted += 1;
                         }
                         _ => {}
@@ -257,7 +257,7 @@ fn open_counter(
     let (give, events) = inbox();
     let (running, port, first) = Running::start(setup, &give)?;
     thread::spawn(move || {
-        let said = |news: &[News], status| {
+        let said = |news: &[ProtocolFact], status| {
             // A storm that is over does not listen.
             let _ = tell.send(Heard::Customers(news.to_vec(), status));
         };

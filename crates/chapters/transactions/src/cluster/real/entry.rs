@@ -1,13 +1,13 @@
-//! What a node writes down of itself, line by line: what came to it, and what it did then.
+//! A node's journal: one line for each input, with the node's reaction.
 
 use super::super::protocol::{Effect, Input, Node, Outbox, Period};
 use super::wire::{self, Chain, Real, Wire};
 use kernel::Time;
 
-/// One step of one node, as the node itself recorded it before it did anything outwards.
+/// One step of one node. The node records it before it executes any effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry<P: Real> {
-    /// Its Lamport clock: above that of every entry that may have led to it (Lamport, "Time, Clocks,
+    /// Its Lamport clock, higher than that of every entry that happened before it (Lamport, "Time, Clocks,
     /// and the Ordering of Events in a Distributed System", CACM 1978).
     pub lamport: u64,
     /// Which node.
@@ -16,25 +16,25 @@ pub struct Entry<P: Real> {
     pub incarnation: u32,
     /// When, by the machine's clock, counted from where the run began.
     pub at: Time,
-    /// What came to it.
-    pub what: What<P>,
-    /// What chance said, where it was asked; zero elsewhere.
+    /// What triggered the step.
+    pub what: Trigger<P>,
+    /// The random number that the step drew, or zero if it drew none.
     pub luck: u32,
-    /// What it did: effects and news, in order, in words.
+    /// The step's effects and facts as text, in order.
     pub did: String,
 }
 
-/// What came to a node.
+/// What triggers a step of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What<P: Real> {
-    /// It has started, from a log of so many records.
+pub enum Trigger<P: Real> {
+    /// The node has started from this log.
     Boot(Chain),
     /// An input.
     Input(Input<P>),
 }
 
 impl<P: Real> Entry<P> {
-    /// The entry as a line without its end: seven fields with tabs between, in the order above.
+    /// The entry as a line without a line break: seven fields, separated by tabs, in the order above.
     pub fn write(&self, protocol: &P) -> String {
         let Entry { lamport, node, incarnation, at, what, luck, did } = self;
         let what = what.write(protocol, *node);
@@ -42,7 +42,7 @@ impl<P: Real> Entry<P> {
         format!("{lamport}\t{node}\t{incarnation}\t{at}\t{what}\t{luck}\t{did}")
     }
 
-    /// Reads what [`Entry::write`] wrote; nothing else is an entry.
+    /// Parses a line. Accepts only the exact form that [`Entry::write`] produces.
     pub fn read(protocol: &P, line: &str) -> Option<Entry<P>> {
         Entry::parse(protocol, line).filter(|entry| entry.write(protocol) == line)
     }
@@ -54,35 +54,35 @@ impl<P: Real> Entry<P> {
         let node = field()?.parse().ok().filter(|node| *node < protocol.nodes())?;
         let incarnation = field()?.parse().ok()?;
         let at = Time::from_micros(field()?.parse().ok()?);
-        let what = What::read(protocol, node, field()?)?;
+        let what = Trigger::read(protocol, node, field()?)?;
         let luck = field()?.parse().ok()?;
         let did = field()?.to_owned();
         Some(Entry { lamport, node, incarnation, at, what, luck, did })
     }
 }
 
-impl<P: Real> What<P> {
+impl<P: Real> Trigger<P> {
     fn write(&self, protocol: &P, node: Node) -> String {
         match self {
-            What::Boot(Chain { lines, sum }) => format!("boot {lines} {sum:016x}"),
-            What::Input(Input::Message(from, message)) => {
+            Trigger::Boot(Chain { lines, sum }) => format!("boot {lines} {sum:016x}"),
+            Trigger::Input(Input::Message(from, message)) => {
                 format!("message {from} {}", message.write())
             }
-            What::Input(Input::Timer(timer)) => format!("timer {}", timer.write()),
-            What::Input(Input::Durable(record)) => format!("durable {}", record.write()),
-            What::Input(Input::Errand(errand)) => {
+            Trigger::Input(Input::Timer(timer)) => format!("timer {}", timer.write()),
+            Trigger::Input(Input::Durable(record)) => format!("durable {}", record.write()),
+            Trigger::Input(Input::Errand(errand)) => {
                 format!("errand {}", protocol.write_errand(node, errand))
             }
         }
     }
 
-    fn read(protocol: &P, node: Node, text: &str) -> Option<What<P>> {
+    fn read(protocol: &P, node: Node, text: &str) -> Option<Trigger<P>> {
         let (kind, rest) = text.split_once(' ')?;
         let input = match kind {
             "boot" => {
                 let (lines, sum) = rest.split_once(' ')?;
                 let sum = u64::from_str_radix(sum, 16).ok()?;
-                return Some(What::Boot(Chain { lines: lines.parse().ok()?, sum }));
+                return Some(Trigger::Boot(Chain { lines: lines.parse().ok()?, sum }));
             }
             "message" => {
                 let (from, message) = rest.split_once(' ')?;
@@ -97,49 +97,49 @@ impl<P: Real> What<P> {
             }
             _ => return None,
         };
-        protocol.hears(node, &input).then_some(What::Input(input))
+        protocol.hears(node, &input).then_some(Trigger::Input(input))
     }
 
     /// In words, for people.
     pub fn say(&self, protocol: &P, node: Node) -> String {
         match self {
-            What::Boot(chain) => format!("starts with {} records in its log", chain.lines),
-            What::Input(Input::Message(from, message)) => {
+            Trigger::Boot(chain) => format!("starts with {} records in its log", chain.lines),
+            Trigger::Input(Input::Message(from, message)) => {
                 let message = protocol.name_message(message);
                 format!("receives “{message}” from {}", protocol.name(*from))
             }
-            What::Input(Input::Timer(timer)) => {
+            Trigger::Input(Input::Timer(timer)) => {
                 format!("its timer “{}” fires", protocol.name_timer(timer))
             }
-            What::Input(Input::Durable(record)) => {
+            Trigger::Input(Input::Durable(record)) => {
                 format!("“{}” is on its disk", protocol.name_record(record))
             }
-            What::Input(Input::Errand(errand)) => {
+            Trigger::Input(Input::Errand(errand)) => {
                 format!("gets a request: {}", protocol.name_errand(node, errand))
             }
         }
     }
 }
 
-/// Effects and news in words.
-pub(super) fn did<P: Real>(protocol: &P, node: Node, out: &Outbox<P>) -> String {
+/// The effects and facts of a step as text.
+pub(super) fn describe_effects<P: Real>(protocol: &P, node: Node, out: &Outbox<P>) -> String {
     let effects = out.effects.iter().map(|effect| match effect {
         Effect::Send(to, message) => format!("send {to} {}", message.write()),
         Effect::Write(record) => format!("write {}", record.write()),
         Effect::Force(record) => format!("force {}", record.write()),
         Effect::Set(timer) => format!("set {}", timer.write()),
         Effect::Cancel(timer) => format!("cancel {}", timer.write()),
-        Effect::Begin(stretch, number) => format!("begin {} {number}", name(*stretch)),
-        Effect::End(stretch, number) => format!("end {} {number}", name(*stretch)),
+        Effect::Begin(period, number) => format!("begin {} {number}", name(*period)),
+        Effect::End(period, number) => format!("end {} {number}", name(*period)),
     });
     // The journal's format calls a participant a service, and the judge compares its text exactly.
-    let told = |news| protocol.say(node, news).text.replace("participant", "service");
-    let news = out.news.iter().map(|news| format!("tell “{}”", told(news)));
+    let describe = |news| protocol.say(node, news).text.replace("participant", "service");
+    let news = out.news.iter().map(|news| format!("tell “{}”", describe(news)));
     effects.chain(news).collect::<Vec<_>>().join("; ")
 }
 
-fn name(stretch: Period) -> &'static str {
-    match stretch {
+fn name(period: Period) -> &'static str {
+    match period {
         Period::Locked => "locked",
         Period::InDoubt => "in-doubt",
         Period::HalfDone => "half-done",

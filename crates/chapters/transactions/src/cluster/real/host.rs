@@ -1,9 +1,9 @@
-//! One node that is up, for real.
+//! One running node outside the simulation.
 
 use super::super::driver::stream;
 use super::super::protocol::{Effect, Input, Node, On, Outbox, Protocol, RandomDraw};
 use super::super::state::{PendingWrite, Power, Server};
-use super::entry::{self, Entry, What};
+use super::entry::{self, Entry, Trigger};
 use super::wire::{Chain, Real, Wire};
 use kernel::rng::{self, Draws};
 use kernel::{Draw, Span, Time};
@@ -17,9 +17,9 @@ pub struct Host<P: Real> {
     lamport: u64,
     server: Server<P>,
     timers: Vec<P::Timer>,
-    /// The log as it is in the file, what is being written to it included.
+    /// The checksum chain of the log file, including the write in progress.
     chain: Chain,
-    /// How many of the unwritten records are in the disk's hands.
+    /// How many of the pending records are in the write in progress.
     in_flight: usize,
 }
 
@@ -32,14 +32,14 @@ pub struct Past {
     pub lamport: u64,
 }
 
-/// What a node did: the entry is written first, then the rest is carried out in order.
+/// The result of a step. The driver writes the entry first, then executes the tasks in order.
 #[derive(Debug)]
 pub struct Step<P: Real> {
     /// For the journal.
     pub entry: Entry<P>,
-    /// What is to be done outwards. What has to go to the disk, [`Host::to_disk`] gives.
+    /// The messages and timers. [`Host::to_disk`] returns the disk writes.
     pub tasks: Vec<Task<P>>,
-    /// What there is to tell.
+    /// The facts to report.
     pub news: Vec<P::News>,
 }
 
@@ -48,25 +48,25 @@ pub struct Step<P: Real> {
 pub enum Task<P: Protocol> {
     /// Send a message to a node, with the entry's Lamport clock. It may get lost.
     Send(Node, P::Message),
-    /// Set a timer, to ring after so long.
+    /// Set a timer that fires after this delay.
     Set(P::Timer, Span),
-    /// Take a timer back.
+    /// Cancel a timer.
     Cancel(P::Timer),
 }
 
-/// An input that this node's role does not know.
+/// An input that this node's role cannot accept.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
     "{node} got a {kind} that it cannot accept: its role does not know it, does not wait for it, \
      or a number in it is out of range"
 )]
-pub struct Unheard {
+pub struct RejectedInput {
     node: &'static str,
     kind: &'static str,
 }
 
 impl Past {
-    /// What a journal says, oldest entry first.
+    /// Reads it from a journal whose oldest entry comes first.
     pub fn of<P: Real>(journal: &[Entry<P>]) -> Past {
         let past =
             |entry: &Entry<P>| Past { incarnation: entry.incarnation, lamport: entry.lamport };
@@ -96,7 +96,7 @@ impl<P: Real> Host<P> {
             protocol,
             node,
             seed,
-            // A journal of another hand may say anything.
+            // A journal from outside may hold any number, so this must not overflow.
             incarnation: past.incarnation.saturating_add(1),
             lamport: past.lamport,
             server,
@@ -104,18 +104,23 @@ impl<P: Real> Host<P> {
             chain,
             in_flight: 0,
         };
-        let step = host.step(at, What::Boot(chain), 0, out);
+        let step = host.step(at, Trigger::Boot(chain), 0, out);
         (host, step)
     }
 
-    /// Something comes to the node. With a message comes the sender's Lamport clock; elsewhere it
-    /// is zero. What the disk has written goes to [`Host::written`].
+    /// Handles an input. `lamport` is the sender's Lamport clock for a message, and zero otherwise. Report a completed
+    /// disk write with [`Host::written`] instead.
     ///
     /// # Errors
-    /// When this node's role does not know such an input: nothing has happened then.
-    pub fn give(&mut self, at: Time, input: Input<P>, lamport: u64) -> Result<Step<P>, Unheard> {
+    /// If this node's role cannot accept the input. The node is then unchanged.
+    pub fn give(
+        &mut self,
+        at: Time,
+        input: Input<P>,
+        lamport: u64,
+    ) -> Result<Step<P>, RejectedInput> {
         let (kind, is_due) = match &input {
-            // A clock that could not go on would stop the node.
+            // A Lamport clock near overflow could no longer advance.
             Input::Message(..) => ("message", lamport <= LAMPORT_MAX),
             Input::Timer(timer) => ("timer", self.timers.contains(timer)),
             Input::Errand(errand) => {
@@ -124,13 +129,13 @@ impl<P: Real> Host<P> {
             Input::Durable(_) => ("record", false),
         };
         if !is_due || !self.protocol.hears(self.node, &input) {
-            return Err(Unheard { node: self.protocol.name(self.node), kind });
+            return Err(RejectedInput { node: self.protocol.name(self.node), kind });
         }
         if let Input::Timer(timer) = &input {
             self.timers.retain(|set| set != timer);
         }
         self.lamport = self.lamport.max(lamport);
-        Ok(self.answer(at, input))
+        Ok(self.handle(at, input))
     }
 
     /// The lines that the disk has to write now: append them to the log, force them, then call
@@ -148,26 +153,27 @@ impl<P: Real> Host<P> {
         Some(lines.map(|unwritten| self.chain.seal(&unwritten.record.write())).collect())
     }
 
-    /// The disk has written what [`Host::to_disk`] gave it: one step for every record in it that was
-    /// waited for.
+    /// Call this when the lines from [`Host::to_disk`] are on disk. Returns one step for each forced record.
     pub fn written(&mut self, at: Time) -> Vec<Step<P>> {
         let mut steps = Vec::new();
         while self.in_flight > 0 {
             let before = self.server.unwritten.len();
-            let Some(record) = land(&self.protocol, self.node, &mut self.server) else { break };
+            let Some(record) = complete_write(&self.protocol, self.node, &mut self.server) else {
+                break;
+            };
             self.in_flight -= (before - self.server.unwritten.len()).min(self.in_flight);
-            steps.push(self.answer(at, Input::Durable(record)));
+            steps.push(self.handle(at, Input::Durable(record)));
         }
         steps
     }
 
-    /// Whether it waits for neither a timer nor its disk: only a message or a person can move it.
+    /// Whether it waits for neither a timer nor its disk. Only a message or a user request can cause its next step.
     pub fn is_at_rest(&self) -> bool {
         let is_waited_for = |unwritten: &PendingWrite<P>| unwritten.is_forced;
         self.timers.is_empty() && !self.server.unwritten.iter().any(is_waited_for)
     }
 
-    /// Memory, disk and what is on its way there.
+    /// Its memory, disk and pending writes.
     pub fn server(&self) -> &Server<P> {
         &self.server
     }
@@ -182,17 +188,17 @@ impl<P: Real> Host<P> {
         self.node
     }
 
-    fn answer(&mut self, at: Time, input: Input<P>) -> Step<P> {
-        let toss = toss(&self.protocol, self.node, &mut self.server, &input);
-        let luck = toss.map_or(0, |toss| self.draw(toss));
-        let out = answer(&self.protocol, self.node, &mut self.server, input.clone(), luck);
-        self.step(at, What::Input(input), luck, out)
+    fn handle(&mut self, at: Time, input: Input<P>) -> Step<P> {
+        let request = random_draw(&self.protocol, self.node, &mut self.server, &input);
+        let luck = request.map_or(0, |request| self.draw(request));
+        let out = handle(&self.protocol, self.node, &mut self.server, input.clone(), luck);
+        self.step(at, Trigger::Input(input), luck, out)
     }
 
     /// The random number: the same as in a run of the model under this seed.
-    fn draw(&self, toss: RandomDraw) -> u32 {
+    fn draw(&self, request: RandomDraw) -> u32 {
         let bits = |key| self.bits(stream::LUCK, key);
-        match toss {
+        match request {
             RandomDraw::Choose { key, bound } => rng::below(bits(key), u64::from(bound)) as u32,
             RandomDraw::Chance { key, num, den } => {
                 u32::from(rng::below(bits(key), u64::from(den)) < u64::from(num))
@@ -204,20 +210,20 @@ impl<P: Real> Host<P> {
         Draws::new(self.seed).bits(Draw::nth(stream, key, u64::from(self.node)))
     }
 
-    fn step(&mut self, at: Time, what: What<P>, luck: u32, out: Outbox<P>) -> Step<P> {
+    fn step(&mut self, at: Time, what: Trigger<P>, luck: u32, out: Outbox<P>) -> Step<P> {
         self.lamport = self.lamport.saturating_add(1);
-        let did = entry::did(&self.protocol, self.node, &out);
+        let did = entry::describe_effects(&self.protocol, self.node, &out);
         let Host { node, incarnation, lamport, .. } = *self;
         let entry = Entry { lamport, node, incarnation, at, what, luck, did };
         let mut tasks = Vec::new();
         for effect in out.effects {
             match effect {
                 Effect::Send(to, message) => tasks.push(Task::Send(to, message)),
-                Effect::Write(record) => enter(&mut self.server, record, false),
-                Effect::Force(record) => enter(&mut self.server, record, true),
+                Effect::Write(record) => queue_write(&mut self.server, record, false),
+                Effect::Force(record) => queue_write(&mut self.server, record, true),
                 Effect::Set(timer) if !self.timers.contains(&timer) => {
-                    let (law, key) = self.protocol.wait(&timer);
-                    let wait = law.sample(self.bits(stream::TIMER, key));
+                    let (distribution, key) = self.protocol.wait(&timer);
+                    let wait = distribution.sample(self.bits(stream::TIMER, key));
                     self.timers.push(timer.clone());
                     tasks.push(Task::Set(timer, wait));
                 }
@@ -225,7 +231,7 @@ impl<P: Real> Host<P> {
                     self.timers.retain(|set| *set != timer);
                     tasks.push(Task::Cancel(timer));
                 }
-                // What lasts is read off the journal.
+                // The judge computes the periods from the journal.
                 Effect::Set(_) | Effect::Cancel(_) | Effect::Begin(..) | Effect::End(..) => {}
             }
         }
@@ -233,19 +239,19 @@ impl<P: Real> Host<P> {
     }
 }
 
-/// No clock of a run comes near this.
+/// The highest Lamport clock that a message may carry. No real run comes near it.
 const LAMPORT_MAX: u64 = 1 << 48;
 
-/// Puts a record behind those that are on their way to the disk, unless it is among them.
-fn enter<P: Protocol>(server: &mut Server<P>, record: P::Record, is_forced: bool) {
+/// Appends a record to the pending writes, unless it is already among them.
+fn queue_write<P: Protocol>(server: &mut Server<P>, record: P::Record, is_forced: bool) {
     match server.unwritten.iter_mut().find(|unwritten| unwritten.record == record) {
         Some(unwritten) => unwritten.is_forced |= is_forced,
         None => server.unwritten.push(PendingWrite { record, is_forced }),
     }
 }
 
-/// The disk has everything up to the first record that is waited for: that record.
-pub(super) fn land<P: Protocol>(
+/// Applies the pending writes up to and including the first forced one, and returns that record.
+pub(super) fn complete_write<P: Protocol>(
     protocol: &P,
     node: Node,
     server: &mut Server<P>,
@@ -260,8 +266,8 @@ pub(super) fn land<P: Protocol>(
     last
 }
 
-/// The question to chance in an input.
-pub(super) fn toss<P: Protocol>(
+/// The random number that an input needs, if any.
+pub(super) fn random_draw<P: Protocol>(
     protocol: &P,
     node: Node,
     server: &mut Server<P>,
@@ -271,8 +277,8 @@ pub(super) fn toss<P: Protocol>(
     protocol.toss(&On { node, memory: memory.as_mut()?, disk }, input)
 }
 
-/// What a node that is up does with an input; nothing where it is down.
-pub(super) fn answer<P: Protocol>(
+/// Passes an input to a server, and returns its effects. A server that is down has none.
+pub(super) fn handle<P: Protocol>(
     protocol: &P,
     node: Node,
     server: &mut Server<P>,

@@ -1,12 +1,11 @@
-//! Judges what really happened by the model: first whether it is a run of the model at all, then
-//! whether that run keeps every law.
+//! Checks a real run against the model: first whether the model allows each step, then whether every law holds.
 
 use super::super::action::Action;
 use super::super::driver::{Cluster, Event};
 use super::super::fact::Fact;
 use super::super::protocol::{Envelope, Input, NODES, Node, Outbox, Period, RandomDraw};
 use super::super::state::{Power, State, Tally};
-use super::entry::{self, Entry, What};
+use super::entry::{self, Entry, Trigger};
 use super::host;
 use super::replay::Replay;
 use super::wire::{Chain, Real, Wire};
@@ -14,48 +13,47 @@ use kernel::law::Test;
 use kernel::{Bag, Breach, Change, Holds, Kind, LawInfo, Model, Span, Time, Verdict};
 use std::collections::BTreeSet;
 
-/// What came of it.
+/// The result of checking a run.
 #[derive(Clone, Debug)]
 pub struct Judged {
     /// How many entries are part of a run of the model: all of them, or those before the refused one.
     pub entries: u64,
     /// The first entry that the model refuses.
     pub refused: Option<Refusal>,
-    /// Every law, and how it stands. A step is the number of an entry in the merged order, from 1.
+    /// Every law with its verdict. A step is the number of an entry in the merged order, from 1.
     pub laws: Vec<(LawInfo, Verdict)>,
     /// Messages sent and records forced.
     pub tally: Tally,
-    /// Messages heard.
+    /// Messages received.
     pub heard: u64,
     /// Starts after a crash.
     pub restarts: u64,
-    /// The longest time for which a server was in doubt, and that over which locks were held.
+    /// The longest time in doubt, and the longest time that a lock was held.
     pub longest: Longest,
 }
 
-/// How long something lasted at most, by the machine's clock.
+/// The longest periods of a run, by the machine's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Longest {
-    /// A server had said yes, and did not know the decision.
+    /// A server had voted yes, and did not know the decision.
     pub in_doubt: Span,
     /// A lock was held.
     pub locked: Span,
 }
 
-/// An entry that no run of the model has, after those before it.
+/// An entry that the model does not allow after the entries before it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
     /// Its number in the merged order, from 1.
     pub step: u64,
-    /// Whose it is.
+    /// The node that wrote it.
     pub node: Node,
     /// What is wrong with it, in a sentence that begins with the node's name.
     pub why: String,
 }
 
 impl Judged {
-    /// Whether all of it is a run of the model, and no law is broken or left open that a run can
-    /// break.
+    /// Whether the model allows every step, and every law of the kinds `Always` and `AtRest` holds.
     pub fn holds(&self) -> bool {
         let is_fine = |(law, verdict): &(LawInfo, Verdict)| match law.kind {
             Kind::Always | Kind::AtRest => *verdict == Verdict::Holds,
@@ -65,45 +63,43 @@ impl Judged {
     }
 }
 
-/// Merges journals into one order that every cause comes before its effects in: by Lamport clock,
-/// then by node.
+/// Merges journals into one causal order: by Lamport clock, then by node.
 pub fn merge<P: Real>(mut entries: Vec<Entry<P>>) -> Vec<Entry<P>> {
     entries.sort_by_key(|entry| (entry.lamport, entry.node));
     entries
 }
 
-/// Judges the entries of all journals, and where `logs` are given (one a node, as its log is in
-/// the end) whether they hold what was forced.
+/// Checks the entries of all journals. `logs` may hold each node's final log, which must contain all forced records.
 pub fn judge<P: Real>(
     cluster: &Cluster<P>,
     entries: Vec<Entry<P>>,
     logs: &[(Node, Chain)],
 ) -> Judged {
-    let mut court = Checker::open(cluster);
+    let mut checker = Checker::new(cluster);
     let mut refused = None;
     let mut step = 0;
     let entries = merge(entries);
     let crashes = crashes(&entries);
     for (entry, crash) in entries.iter().zip(crashes) {
-        if let Err(why) = court.admit(entry) {
+        if let Err(why) = checker.replay(entry) {
             refused = Some(refusal(cluster, step + 1, entry.node, &why));
             break;
         }
         step += 1;
-        court.judge(step, entry.at);
-        // A log that it cannot have left is refused when it starts from it.
-        if let Some(log) = crash.filter(|log| court.check_log(entry.node, *log).is_ok()) {
-            court.crash(entry.node, log);
-            court.judge(step, entry.at);
+        checker.check_laws(step, entry.at);
+        // An impossible log is refused later, at the entry in which the node starts from it.
+        if let Some(log) = crash.filter(|log| checker.check_log(entry.node, *log).is_ok()) {
+            checker.crash(entry.node, log);
+            checker.check_laws(step, entry.at);
         }
     }
     if refused.is_none() {
         refused = logs.iter().find_map(|(node, log)| {
-            let why = court.check_log(*node, *log).err()?;
+            let why = checker.check_log(*node, *log).err()?;
             Some(refusal(cluster, step, *node, &why))
         });
     }
-    court.close(step, refused)
+    checker.finish(step, refused)
 }
 
 fn refusal<P: Real>(cluster: &Cluster<P>, step: u64, node: Node, why: &str) -> Refusal {
@@ -112,16 +108,16 @@ fn refusal<P: Real>(cluster: &Cluster<P>, step: u64, node: Node, why: &str) -> R
     Refusal { step, node, why: format!("{name} {why}") }
 }
 
-/// By entry: the log that its node starts from next, where this is the last that it did before a
-/// crash. When exactly it crashed no journal says; nothing tells that instant from any later one.
+/// For each entry that is its node's last before a crash: the log from which the node restarts. No journal has the
+/// exact time of a crash. A crash right after that entry cannot be told apart from a later one.
 fn crashes<P: Real>(entries: &[Entry<P>]) -> Vec<Option<Chain>> {
     let mut next: [Option<Chain>; NODES] = [None; NODES];
     let mut crashes: Vec<Option<Chain>> = (entries.iter().rev())
         .map(|entry| {
             let next = next.get_mut(usize::from(entry.node))?;
             let boots = match entry.what {
-                What::Boot(log) => Some(log),
-                What::Input(_) => None,
+                Trigger::Boot(log) => Some(log),
+                Trigger::Input(_) => None,
             };
             std::mem::replace(next, boots)
         })
@@ -137,18 +133,18 @@ struct Checker<'a, P: Real> {
     before: Option<State<P>>,
     port: Replay<P>,
     /// By node.
-    known: Vec<Known>,
+    progress: Vec<NodeProgress>,
     verdicts: Vec<Verdict>,
-    heard: u64,
-    /// What was heard at least once.
-    brought: BTreeSet<Envelope<P>>,
+    received: u64,
+    /// The messages that were received at least once.
+    delivered: BTreeSet<Envelope<P>>,
     restarts: u64,
     longest: Longest,
 }
 
-/// What the journal of a node has told so far.
+/// What is known of a node from its journal so far.
 #[derive(Clone, Copy, Default)]
-struct Known {
+struct NodeProgress {
     incarnation: u32,
     lamport: u64,
     at: Time,
@@ -157,8 +153,8 @@ struct Known {
 }
 
 impl<'a, P: Real> Checker<'a, P> {
-    /// Nobody is up, and no disk has been written to.
-    fn open(cluster: &'a Cluster<P>) -> Checker<'a, P> {
+    /// Begins with all servers down and all disks blank.
+    fn new(cluster: &'a Cluster<P>) -> Checker<'a, P> {
         let (mut state, _) = cluster.begin();
         for server in &mut state.servers {
             server.power = Power::Down;
@@ -177,69 +173,69 @@ impl<'a, P: Real> Checker<'a, P> {
                 .iter()
                 .any(|law| matches!(law.test, Test::Step(_)))
                 .then(|| state.clone()),
-            known: vec![Known::default(); state.servers.len()],
+            progress: vec![NodeProgress::default(); state.servers.len()],
             verdicts: verdicts.collect(),
             state,
             port: Replay::default(),
-            heard: 0,
-            brought: BTreeSet::new(),
+            received: 0,
+            delivered: BTreeSet::new(),
             restarts: 0,
             longest: Longest::default(),
         }
     }
 
     /// Takes one entry as the model's next step.
-    fn admit(&mut self, entry: &Entry<P>) -> Result<(), String> {
+    fn replay(&mut self, entry: &Entry<P>) -> Result<(), String> {
         let Entry { lamport, node, incarnation, at, ref what, luck, .. } = *entry;
-        let place = usize::from(node);
-        let Some(known) = self.known.get_mut(place) else {
+        let index = usize::from(node);
+        let Some(progress) = self.progress.get_mut(index) else {
             return Err("is not a node of this cluster".to_owned());
         };
-        if lamport <= known.lamport {
+        if lamport <= progress.lamport {
             return Err(format!("has two entries with the Lamport clock {lamport}"));
         }
-        let next = known.incarnation.saturating_add(u32::from(matches!(what, What::Boot(_))));
+        let next = progress.incarnation.saturating_add(u32::from(matches!(what, Trigger::Boot(_))));
         if incarnation != next || next == 0 {
             return Err(format!(
                 "claims to have started {incarnation} times, but its journal has {} starts",
-                known.incarnation
+                progress.incarnation
             ));
         }
-        known.incarnation = incarnation;
-        known.lamport = lamport;
-        // A clock may be set back; what lasts does not last less than nothing.
-        known.at = known.at.max(at);
-        (self.port.now, self.port.luck) = (known.at, luck);
+        progress.incarnation = incarnation;
+        progress.lamport = lamport;
+        // The machine's clock may be set back, but a duration must not be negative.
+        progress.at = progress.at.max(at);
+        (self.port.now, self.port.luck) = (progress.at, luck);
         self.port.facts.clear();
         if let Some(before) = &mut self.before {
             before.clone_from(&self.state);
         }
         match what {
-            What::Boot(_) if luck > 0 => {
+            Trigger::Boot(_) if luck > 0 => {
                 Err("starts with a random number, but a start draws none".to_owned())
             }
-            What::Boot(log) => self.boot(node, *log, &entry.did),
-            What::Input(input) => self.give(node, input, luck, &entry.did),
+            Trigger::Boot(log) => self.boot(node, *log, &entry.did),
+            Trigger::Input(input) => self.replay_input(node, input, luck, &entry.did),
         }
     }
 
-    /// A node crashes: whatever it knew is gone, and its log is what it will start from.
+    /// Crashes a node. It loses its memory, and will restart from `log`.
     fn crash(&mut self, node: Node, log: Chain) {
-        let known = &mut self.known[usize::from(node)];
-        let landed = log.lines.saturating_sub(known.log.lines);
-        known.log = log;
+        let progress = &mut self.progress[usize::from(node)];
+        let persisted = log.lines.saturating_sub(progress.log.lines);
+        progress.log = log;
         let server = &mut self.state.servers[usize::from(node)];
         server.power = Power::Down;
         server.memory = None;
         let mut lost = std::mem::take(&mut server.unwritten);
-        let landed = usize::try_from(landed).unwrap_or(usize::MAX).min(lost.len());
-        for landed in lost.drain(..landed) {
-            self.cluster.protocol.absorb(node, &mut server.disk, &landed.record);
+        let persisted = usize::try_from(persisted).unwrap_or(usize::MAX).min(lost.len());
+        for persisted in lost.drain(..persisted) {
+            self.cluster.protocol.absorb(node, &mut server.disk, &persisted.record);
             self.cluster
                 .protocol
-                .observe(&Fact::Forced(node, landed.record), &mut self.state.history.0);
+                .observe(&Fact::Forced(node, persisted.record), &mut self.state.history.0);
         }
-        // Its timers and its disk's answers are gone with it; what is under way is not.
+        // The crash cancels its timers and disk writes. Messages in flight stay.
         self.port
             .agenda
             .cancel_where(|event| !matches!(event, Event::Arrive(_)) && event.at() == Some(node));
@@ -249,33 +245,33 @@ impl<'a, P: Real> Checker<'a, P> {
         self.port.facts.push(Fact::Crashed(node, records_lost));
     }
 
-    /// A node starts, from a log that it can have left.
-    fn boot(&mut self, node: Node, log: Chain, did: &str) -> Result<(), String> {
+    /// Starts a node, after checking that its log is possible.
+    fn boot(&mut self, node: Node, log: Chain, effects: &str) -> Result<(), String> {
         self.check_log(node, log)?;
         let protocol = &self.cluster.protocol;
         let server = self.state.server_mut(node);
         let mut out = Outbox::default();
         protocol.boot(node, &server.disk, &mut out);
-        is_as_written(protocol, node, did, &out)?;
+        check_effects(protocol, node, effects, &out)?;
         (server.power, server.memory) = (Power::Up, None);
-        if self.known[usize::from(node)].incarnation > 1 {
+        if self.progress[usize::from(node)].incarnation > 1 {
             self.port.facts.push(Fact::Restarted(node));
         }
         self.cluster.happen(&mut self.state, Event::Boot(node), &mut self.port);
         Ok(())
     }
 
-    /// Whether a log is one that a node can have at this point: all that has certainly landed, then
-    /// none or more of what was on its way, in that order.
+    /// Checks that a node can have this log now: all records that are known to be on disk, then a prefix of its pending
+    /// writes.
     fn check_log(&self, node: Node, log: Chain) -> Result<(), String> {
-        let Some(known) = self.known.get(usize::from(node)) else {
+        let Some(progress) = self.progress.get(usize::from(node)) else {
             return Err("is not a node of this cluster".to_owned());
         };
-        let mut chain = known.log;
+        let mut chain = progress.log;
         let lacking = || {
             format!(
                 "has {} records in its log, but {} were already on its disk",
-                log.lines, known.log.lines
+                log.lines, progress.log.lines
             )
         };
         let more = log.lines.checked_sub(chain.lines).ok_or_else(lacking)?;
@@ -286,7 +282,7 @@ impl<'a, P: Real> Checker<'a, P> {
                 return Err(format!(
                     "has {} records in its log, but wrote at most {}",
                     log.lines,
-                    known.log.lines + unwritten.len() as u64
+                    progress.log.lines + unwritten.len() as u64
                 ));
             };
             chain.seal(&record.record.write());
@@ -298,8 +294,14 @@ impl<'a, P: Real> Checker<'a, P> {
         }
     }
 
-    /// An input comes to a node that is up.
-    fn give(&mut self, node: Node, input: &Input<P>, luck: u32, did: &str) -> Result<(), String> {
+    /// Checks and replays an input of a running node.
+    fn replay_input(
+        &mut self,
+        node: Node,
+        input: &Input<P>,
+        luck: u32,
+        effects: &str,
+    ) -> Result<(), String> {
         let protocol = &self.cluster.protocol;
         if !protocol.hears(node, input) {
             return Err("receives what its role does not know".to_owned());
@@ -307,12 +309,12 @@ impl<'a, P: Real> Checker<'a, P> {
         self.expect(node, input)?;
         let mut server = self.state.server(node).clone();
         if let Input::Durable(record) = input
-            && host::land(protocol, node, &mut server).as_ref() != Some(record)
+            && host::complete_write(protocol, node, &mut server).as_ref() != Some(record)
         {
             let record = protocol.name_record(record);
             return Err(format!("counts “{record}” as written, which is not what it waits for"));
         }
-        let bound = match host::toss(protocol, node, &mut server, input) {
+        let bound = match host::random_draw(protocol, node, &mut server, input) {
             Some(RandomDraw::Choose { bound, .. }) => bound,
             Some(RandomDraw::Chance { .. }) => 2,
             None => 1,
@@ -322,24 +324,24 @@ impl<'a, P: Real> Checker<'a, P> {
                 "drew the random number {luck}, but it must be below {bound} here"
             ));
         }
-        let out = host::answer(protocol, node, &mut server, input.clone(), luck);
-        is_as_written(protocol, node, did, &out)?;
+        let out = host::handle(protocol, node, &mut server, input.clone(), luck);
+        check_effects(protocol, node, effects, &out)?;
         self.happen(node, input);
         Ok(())
     }
 
-    /// Whether the model has this input in store.
+    /// Checks that the model has this input pending.
     fn expect(&mut self, node: Node, input: &Input<P>) -> Result<(), String> {
         let protocol = &self.cluster.protocol;
         let agenda = &mut self.port.agenda;
         match input {
             Input::Message(from, message) => {
                 let envelope = Envelope { from: *from, to: node, message: message.clone() };
-                // A network may bring again what it has brought, and nothing that was never sent.
+                // The network may duplicate a message, but cannot deliver one that was never sent.
                 let was_sent = agenda.cancel(&Event::Arrive(envelope.clone()))
-                    || self.brought.contains(&envelope);
-                self.brought.insert(envelope);
-                self.heard += 1;
+                    || self.delivered.contains(&envelope);
+                self.delivered.insert(envelope);
+                self.received += 1;
                 was_sent.then_some(()).ok_or_else(|| {
                     let message = protocol.name_message(message);
                     let from = protocol.name(*from);
@@ -367,7 +369,7 @@ impl<'a, P: Real> Checker<'a, P> {
 
     /// The model's own driver takes the step.
     fn happen(&mut self, node: Node, input: &Input<P>) {
-        let Checker { cluster, state, port, known, .. } = self;
+        let Checker { cluster, state, port, progress, .. } = self;
         let event = match input {
             Input::Message(from, message) => {
                 Event::Arrive(Envelope { from: *from, to: node, message: message.clone() })
@@ -377,7 +379,7 @@ impl<'a, P: Real> Checker<'a, P> {
                 let unwritten = &state.server(node).unwritten;
                 let forced = unwritten.iter().position(|unwritten| unwritten.is_forced);
                 for unwritten in unwritten.iter().take(forced.map_or(0, |at| at + 1)) {
-                    known[usize::from(node)].log.seal(&unwritten.record.write());
+                    progress[usize::from(node)].log.seal(&unwritten.record.write());
                 }
                 Event::Disk(node)
             }
@@ -389,10 +391,10 @@ impl<'a, P: Real> Checker<'a, P> {
     }
 
     /// Judges every law after a step.
-    fn judge(&mut self, step: u64, at: Time) {
+    fn check_laws(&mut self, step: u64, at: Time) {
         for fact in &self.port.facts {
-            if let Fact::Lasted(_, stretch, _, span) = fact {
-                let longest = match stretch {
+            if let Fact::Lasted(_, period, _, span) = fact {
+                let longest = match period {
                     Period::InDoubt => &mut self.longest.in_doubt,
                     Period::Locked => &mut self.longest.locked,
                     Period::HalfDone => continue,
@@ -407,7 +409,7 @@ impl<'a, P: Real> Checker<'a, P> {
             );
             if is_open {
                 let holds = self.holds(&law.test);
-                self.note(nth, law.kind, step, at, holds);
+                self.record_verdict(nth, law.kind, step, at, holds);
             }
         }
     }
@@ -424,7 +426,7 @@ impl<'a, P: Real> Checker<'a, P> {
         }
     }
 
-    fn note(&mut self, nth: usize, kind: Kind, step: u64, at: Time, holds: Holds) {
+    fn record_verdict(&mut self, nth: usize, kind: Kind, step: u64, at: Time, holds: Holds) {
         match (kind, holds) {
             (Kind::Sometimes, Ok(())) => self.verdicts[nth] = Verdict::Seen(step),
             (Kind::AtRest, Ok(())) => self.verdicts[nth] = Verdict::Holds,
@@ -435,17 +437,17 @@ impl<'a, P: Real> Checker<'a, P> {
         }
     }
 
-    /// Judges what must hold at rest, where the run came to it, and says how everything stands.
-    fn close(mut self, step: u64, refused: Option<Refusal>) -> Judged {
+    /// Checks the laws of the kind `AtRest` if the run has come to rest, and returns all verdicts.
+    fn finish(mut self, step: u64, refused: Option<Refusal>) -> Judged {
         let is_waiting = self.port.agenda.iter().any(|b| !matches!(b.event, Event::Arrive(_)));
-        // A message that nobody has heard by now was lost.
+        // A message that has not arrived by now was lost.
         self.port.agenda.cancel_where(|event| matches!(event, Event::Arrive(_)));
         let is_at_rest = refused.is_none() && !is_waiting && self.state.is_calm();
         let laws = Cluster::<P>::LAWS;
         for (nth, law) in laws.iter().enumerate() {
             if law.kind == Kind::AtRest && is_at_rest {
                 let holds = self.holds(&law.test);
-                self.note(nth, law.kind, step, self.port.now, holds);
+                self.record_verdict(nth, law.kind, step, self.port.now, holds);
             }
         }
         let infos = laws.iter().map(|law| LawInfo { name: law.name, kind: law.kind });
@@ -454,25 +456,25 @@ impl<'a, P: Real> Checker<'a, P> {
             refused,
             laws: infos.zip(self.verdicts).collect(),
             tally: self.state.tally.0,
-            heard: self.heard,
+            heard: self.received,
             restarts: self.restarts,
             longest: self.longest,
         }
     }
 }
 
-/// Whether a node has done what its role does.
-fn is_as_written<P: Real>(
+/// Checks that the recorded effects are those that the role produces.
+fn check_effects<P: Real>(
     protocol: &P,
     node: Node,
-    did: &str,
+    effects: &str,
     out: &Outbox<P>,
 ) -> Result<(), String> {
-    let expected = entry::did(protocol, node, out);
-    if expected == did {
+    let expected = entry::describe_effects(protocol, node, out);
+    if expected == effects {
         Ok(())
     } else {
         let nothing = |text: &str| if text.is_empty() { "nothing".to_owned() } else { text.into() };
-        Err(format!("did: {}; its role does: {}", nothing(did), nothing(&expected)))
+        Err(format!("did: {}; its role does: {}", nothing(effects), nothing(&expected)))
     }
 }

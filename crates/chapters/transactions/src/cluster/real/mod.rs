@@ -1,15 +1,13 @@
-//! The same roles for real: what stands between a role's pure functions and sockets, files and
-//! timers, and the judge of what came of it.
+//! Runs the same roles outside the simulation. This module connects a role's pure functions to sockets, files and
+//! timers, and checks the result against the model.
 //!
-//! A [`Host`] is one node that is up. It does no IO of its own either: its driver (a process, a Web
-//! Worker) brings it what arrives and carries out what it asks for. It keeps a *journal*, apart
-//! from the role's own log: of every step what came to the node and what it did, under a Lamport
-//! clock that goes along with messages. The journals of all nodes, merged, are one order of what
-//! happened, and [`judge`] replays it through the model.
+//! A [`Host`] is one running node. It does no IO either: its driver (a process, a Web Worker) passes it inputs and
+//! executes its tasks. It keeps a *journal*, separate from the role's own log. The journal has each step's input and
+//! effects, with a Lamport clock that messages carry along. The journals of all nodes are merged into one order, and
+//! [`judge`] replays that through the model.
 //!
-//! An entry is written before anything it tells of is done outwards, so a crash in between loses
-//! messages and forced writes at most, as the model's crash does: no node ever hears of something
-//! that no journal holds.
+//! An entry is written before its effects are executed. So a crash in between loses at most messages and forced writes,
+//! as a crash in the model does. No node ever receives a message that is in no journal.
 
 mod entry;
 mod host;
@@ -17,7 +15,11 @@ mod judge;
 mod replay;
 mod wire;
 
-pub use entry::{Entry, What};
-pub use host::{Host, Past, Step, Task, Unheard};
+pub use entry::{Entry, Trigger};
+pub use host::{Host, Past, RejectedInput, Step, Task};
 pub use judge::{Judged, Longest, Refusal, judge, merge};
 pub use wire::{BadLog, Chain, Log, Real, Wire, read};
+
+// The released names.
+#[doc(hidden)]
+pub use self::{RejectedInput as Unheard, Trigger as What};

@@ -1,4 +1,4 @@
-//! The door of a cluster whose future is known: it is in the journals.
+//! The port of a cluster that replays journals.
 
 use super::super::driver::Event;
 use super::super::fact::Fact;
@@ -6,15 +6,15 @@ use super::super::port::Port;
 use super::super::protocol::Protocol;
 use kernel::{Agenda, Budget, Delay, Draw, Span, Time, Wait};
 
-/// Keeps what may come next, answers chance as the journal says, and collects what is told.
+/// Keeps the pending events, returns the journal's random numbers, and collects facts.
 pub(super) struct Replay<P: Protocol> {
-    /// What has been sent and not been heard, and which timers and disks are waited for.
+    /// The messages in flight, the timers that are set, and the disk writes in progress.
     pub agenda: Agenda<Event<P>>,
     /// The instant of the step.
     pub now: Time,
-    /// What chance said in it.
+    /// The random number that the step drew.
     pub luck: u32,
-    /// What the step has told.
+    /// The facts of the step.
     pub facts: Vec<Fact<P>>,
 }
 

@@ -1,4 +1,4 @@
-//! What is sent and written for real, as text: one line each, and a log that shows its damage.
+//! The text form of real messages and records, one line each, and a log with checksums.
 
 use super::super::protocol::{Input, Node, Protocol};
 use super::entry::Entry;
@@ -18,17 +18,17 @@ pub fn read<T: Wire>(text: &str) -> Option<T> {
     T::read_words(&words).filter(|value| value.write() == text)
 }
 
-/// A protocol that runs for real, too.
+/// A protocol that can also run outside the simulation.
 pub trait Real: Protocol<Message: Wire, Record: Wire, Timer: Wire> {
-    /// Whether an input may come to a node at all: it is of its role, and every number in it is
-    /// within its bounds. A handler may rely on it.
+    /// Whether an input is valid for a node: it belongs to the node's role, and every number in it is in range. A
+    /// handler may rely on that.
     fn hears(&self, node: Node, input: &Input<Self>) -> bool;
-    /// Whether a node's log may hold a record, as [`Real::hears`] says it of inputs.
+    /// Whether a record is valid in a node's log, as [`Real::hears`] checks for inputs.
     fn keeps(&self, node: Node, record: &Self::Record) -> bool;
 }
 
-/// What stands for a log up to one of its lines: each line's checksum is of the line and of the
-/// checksum before it, so a line that is changed, missing or in another place is found at itself.
+/// The checksum chain of a log up to some line. Each checksum covers its line and the previous checksum. So a line that
+/// is changed, missing or moved is detected at its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Chain {
     /// How many lines there are.
@@ -42,10 +42,9 @@ pub struct Chain {
 pub struct Log<'a> {
     /// Its lines without their checksums, oldest first.
     pub lines: Vec<&'a str>,
-    /// What stands for all of them.
+    /// The checksum chain of all lines.
     pub chain: Chain,
-    /// How many bytes they take: whatever comes after is a last line that was torn in a crash, and
-    /// is to be cut off before anything is appended.
+    /// Their length in bytes. Anything after that is a last line that a crash has torn. Truncate it before appending.
     pub bytes: usize,
 }
 
@@ -58,7 +57,7 @@ pub enum BadLog {
         /// Which, from 1.
         line: u64,
     },
-    /// A line is whole and says what nobody can have written to it.
+    /// A line has a valid checksum, but this node cannot have written it.
     #[error(
         "line {line} is intact, but no server with these settings writes such a record there: \
              is it the log of another run?"
@@ -73,7 +72,7 @@ pub enum BadLog {
 const HEAD: usize = 17;
 
 impl Chain {
-    /// A line as it stands in the file, its end included; the chain goes on behind it.
+    /// Adds a line to the chain, and returns it as the file holds it: with checksum and line break.
     pub fn seal(&mut self, text: &str) -> String {
         self.lines += 1;
         self.sum = Fingerprint::of(&(self.sum, text));
@@ -100,8 +99,8 @@ impl Chain {
                     log.chain = chain;
                     log.bytes += line.len();
                 }
-                // A line that was whole has lost its end to the next one: that is no tear.
-                None if begins_whole(line, log.chain) => {
+                // A valid line has lost its line break and runs into the next one. That is damage, not a torn write.
+                None if starts_with_valid_line(line, log.chain) => {
                     return Err(BadLog::Damaged { line: log.chain.lines + 1 });
                 }
                 None => torn = Some(log.chain.lines + 1),
@@ -111,23 +110,22 @@ impl Chain {
     }
 }
 
-/// Whether a line without the right end is another line with the right one, and at least the head
-/// of the next behind it.
-fn begins_whole(line: &[u8], chain: Chain) -> bool {
+/// Whether a damaged line begins with a valid line, followed by at least the length of the next line's checksum.
+fn starts_with_valid_line(line: &[u8], chain: Chain) -> bool {
     (HEAD..line.len().saturating_sub(HEAD)).any(|end| {
-        let is_it = |text: &str| {
+        let is_valid = |text: &str| {
             let sealed = { chain }.seal(text);
             sealed.as_bytes().strip_suffix(b"\n") == Some(&line[..end])
         };
-        str::from_utf8(&line[HEAD..end]).is_ok_and(is_it)
+        str::from_utf8(&line[HEAD..end]).is_ok_and(is_valid)
     })
 }
 
 impl Log<'_> {
-    /// Every line, as what it says.
+    /// Parses every line.
     ///
     /// # Errors
-    /// When `read` makes nothing of one.
+    /// If `read` rejects a line.
     pub fn read<T>(&self, mut read: impl FnMut(&str) -> Option<T>) -> Result<Vec<T>, BadLog> {
         let lines = (1..).zip(&self.lines);
         lines.map(|(line, text)| read(text).ok_or(BadLog::Foreign { line })).collect()
@@ -136,7 +134,7 @@ impl Log<'_> {
     /// The records of a node's own log.
     ///
     /// # Errors
-    /// When a line is none that this node writes.
+    /// If this node cannot have written a line.
     pub fn records<P: Real>(&self, protocol: &P, node: Node) -> Result<Vec<P::Record>, BadLog> {
         self.read(|text| read(text).filter(|record| protocol.keeps(node, record)))
     }
@@ -144,7 +142,7 @@ impl Log<'_> {
     /// The entries of a node's journal.
     ///
     /// # Errors
-    /// When a line is none that this node writes.
+    /// If this node cannot have written a line.
     pub fn entries<P: Real>(&self, protocol: &P, node: Node) -> Result<Vec<Entry<P>>, BadLog> {
         self.read(|text| Entry::read(protocol, text).filter(|entry| entry.node == node))
     }

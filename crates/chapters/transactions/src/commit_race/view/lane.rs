@@ -64,8 +64,12 @@ pub(super) fn lanes(frame: &Frame<'_, CommitRace>) -> [Lane; 3] {
     for told in frame.recent {
         match &told.fact {
             Of::Two(fact) => read(&mut two, told.at, fact, |news| match *news {
-                two_phase_commit::protocol::News::Settled(number, it) => settled(number, it),
-                two_phase_commit::protocol::News::Lacking(it, _) => Some((it, Held::Refused)),
+                two_phase_commit::protocol::ProtocolFact::Settled(number, it) => {
+                    settled(number, it)
+                }
+                two_phase_commit::protocol::ProtocolFact::Lacking(it, _) => {
+                    Some((it, Held::Refused))
+                }
                 _ => None,
             }),
             Of::Three(fact) => read(&mut three, told.at, fact, |news| match *news {

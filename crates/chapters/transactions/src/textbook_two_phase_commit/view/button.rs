@@ -6,7 +6,7 @@ use widgets::tag;
 use widgets::tag::Tag;
 
 use super::super::spec::{Action, Rm};
-use super::super::telling;
+use super::super::words;
 use super::Picture;
 
 /// The button of a step, if that is enabled and would change the state.
@@ -16,14 +16,14 @@ pub fn button(picture: &Picture<'_>, action: Action, words: String, rect: Rect) 
     let mut after = *state;
     model.spec.take(&mut after, action);
     (after != *state).then_some(())?;
-    let whom = of(action).map_or("transaction manager".to_owned(), telling::manager);
-    let name = [&words, ", ", &whom, ": ", &telling::disjunct(action)].concat();
+    let whom = of(action).map_or("transaction manager".to_owned(), words::manager);
+    let name = [&words, ", ", &whom, ": ", &words::disjunct(action)].concat();
     let words = label(rect.centre(), words).colour(Colour::Lock);
     let words = if words.width() > rect.width - 8.0 { words.size(Size::Small) } else { words };
     let act = picture.act.clone();
     let button =
         tag!(g, class: "disjunct", role: "button", tabindex: "0", "aria-label": name.clone());
-    let button = press(button, Hear::new(move |_| act.emit(telling::write(action))));
+    let button = press(button, Hear::new(move |_| act.emit(words::write(action))));
     Some(
         button
             .child(tag!(title).text(name))

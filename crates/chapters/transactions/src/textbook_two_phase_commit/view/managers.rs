@@ -6,7 +6,7 @@ use widgets::tag;
 use widgets::tag::Tag;
 
 use super::super::spec::{Action, Layout as _, Rm, RmState};
-use super::super::telling;
+use super::super::words;
 use super::button::button;
 use super::{Picture, look};
 
@@ -95,7 +95,7 @@ pub fn resource_manager(picture: &Picture<'_>, rm: Rm) -> Tag {
     };
     let number: &str = &(rm + 1).to_string();
     let name = layout.fitting(&[&["Manager ", number].concat(), number]);
-    let plain = telling::of_rm(state);
+    let plain = words::of_rm(state);
     let words = match state {
         RmState::Working => layout.fitting(&[plain, sign]),
         _ if picture.aborted_alone(rm) => {

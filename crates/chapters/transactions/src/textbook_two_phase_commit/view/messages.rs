@@ -8,7 +8,7 @@ use widgets::tag::Tag;
 use widgets::way::Way;
 
 use super::super::spec::{Layout as _, Message, Rm, RmState};
-use super::super::telling;
+use super::super::words;
 use super::{Picture, look};
 
 /// The set, and every message that was ever sent.
@@ -41,7 +41,7 @@ fn vote(picture: &Picture<'_>, rm: Rm) -> Option<Tag> {
     let at = |y| Place::new(layout.x(Some(rm)), y);
     let sent = Way::straight(at(layout.foot - layout.side / 2.0), rect.at(0.5, 1.0));
     let on = Way::straight(rect.at(0.5, 0.0), at(layout.received + layout.canvas.pick(17.0, 14.0)));
-    let words = layout.fitting(&[&telling::message(message), "prepared", "P"]);
+    let words = layout.fitting(&[&words::message(message), "prepared", "P"]);
     Some(
         tag!(g)
             .child(link(sent, Colour::Wait, true))
@@ -69,7 +69,7 @@ fn decision(picture: &Picture<'_>, decided: RmState) -> Tag {
         link(way, colour, picture.frame.state.rm(rm) == decided && !picture.aborted_alone(rm))
     };
     let message = if decided == RmState::Committed { Message::Commit } else { Message::Abort };
-    let words = layout.fitting(&[&telling::message(message), sign]);
+    let words = layout.fitting(&[&words::message(message), sign]);
     tag!(g)
         .child(link(sent, colour, true))
         .children(picture.frame.model.spec.everybody().map(onward))

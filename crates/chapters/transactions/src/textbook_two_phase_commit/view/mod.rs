@@ -16,7 +16,7 @@ use yew::{Callback, Html};
 
 use self::layout::Layout;
 use super::spec::{Action, Layout as _, Rm, RmState, TmState};
-use super::{TextbookTwoPhaseCommit, telling};
+use super::{TextbookTwoPhaseCommit, words};
 use lab_kit::Lab;
 use lab_kit::view::{Scene, View};
 
@@ -84,10 +84,7 @@ impl Picture<'_> {
         let first = |is| model.spec.first(state, is).map(|rm| rm + 1);
         let size = canvas.pick(Size::Large, Size::Small);
         if let Some(end) = model.outcome(state) {
-            return label(at, ["All agree: ", telling::of_rm(end)].concat())
-                .size(size)
-                .bold()
-                .draw();
+            return label(at, ["All agree: ", words::of_rm(end)].concat()).size(size).bold().draw();
         }
         let words = match (first(RmState::Committed), first(RmState::Aborted), recent.back()) {
             (Some(one), Some(other), _) => {
@@ -96,7 +93,7 @@ impl Picture<'_> {
                 words.size(size).bold().colour(Colour::Lost)
             }
             (.., Some(last)) => {
-                label(at, ["Last step in TLA+: ", &telling::disjunct(last.fact.action)].concat())
+                label(at, ["Last step in TLA+: ", &words::disjunct(last.fact.action)].concat())
                     .size(canvas.pick(Size::Normal, Size::Small))
                     .colour(Colour::Soft)
             }

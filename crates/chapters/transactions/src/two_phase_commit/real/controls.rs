@@ -1,4 +1,4 @@
-//! What a person can set and do.
+//! The panel's settings and buttons.
 
 use super::panel::UserAction;
 use super::plan::Plan;
@@ -15,24 +15,24 @@ const SERVICES: [u32; 4] = [2, 3, 4, 5];
 const PRESUMED: [u32; 3] = [0, 1, 2];
 const MISTAKES: [u32; 6] = [0, 1, 2, 3, 4, 5];
 /// How long a message may take, in milliseconds.
-pub const WIRES_MS: [u32; 5] = [0, 20, 100, 400, 1_500];
+pub const LATENCIES_MS: [u32; 5] = [0, 20, 100, 400, 1_500];
 const ORDERS_MS: [u32; 4] = [0, 2_000, 1_000, 300];
 const LOSSES: [u32; 4] = [0, 20, 100, 300];
-const STORMS_MS: [u32; 4] = [0, 4_000, 2_000, 1_000];
+const CRASHES_MS: [u32; 4] = [0, 4_000, 2_000, 1_000];
 
 /// Draws the buttons.
 pub fn buttons(run: Option<&Run>, is_busy: bool, on: &Callback<UserAction>) -> Tag {
     tag!(div)
         .child(main_buttons(run, is_busy, on))
-        .child(tag!(div).maybe(run.map(|run| deeds(run, on))))
+        .child(tag!(div).maybe(run.map(|run| action_buttons(run, on))))
 }
 
 /// Draws the settings.
 pub fn settings(plan: Plan, run: Option<&Run>, is_busy: bool, on: &Callback<UserAction>) -> Tag {
     let is_fixed = run.is_some() || is_busy;
-    let pick = Pick { plan, on };
+    let menus = Menus { plan, on };
     tag!(div, class: "row")
-        .child(pick.select(
+        .child(menus.select(
             "Participants",
             &SERVICES,
             plan.services,
@@ -42,51 +42,66 @@ pub fn settings(plan: Plan, run: Option<&Run>, is_busy: bool, on: &Callback<User
                 plan.services = n;
             },
         ))
-        .child(pick.select("Latency", &WIRES_MS, plan.wire_ms, is_fixed, wire, |plan, n| {
-            plan.wire_ms = n;
-        }))
-        .child(pick.select("Presume", &PRESUMED, plan.presume, is_fixed, presumed, |plan, n| {
+        .child(menus.select(
+            "Latency",
+            &LATENCIES_MS,
+            plan.latency_ms,
+            is_fixed,
+            latency,
+            |plan, n| {
+                plan.latency_ms = n;
+            },
+        ))
+        .child(menus.select("Presume", &PRESUMED, plan.presume, is_fixed, presumed, |plan, n| {
             plan.presume = n;
         }))
-        .child(pick.select("Mistake", &MISTAKES, plan.mistake, is_fixed, mistake, |plan, n| {
+        .child(menus.select("Mistake", &MISTAKES, plan.mistake, is_fixed, mistake, |plan, n| {
             plan.mistake = n;
         }))
-        .child(pick.select("An order every", &ORDERS_MS, plan.order_ms, false, hand, |plan, n| {
-            plan.order_ms = n;
-        }))
-        .child(pick.select("Messages lost", &LOSSES, plan.loss, false, percent, |plan, n| {
+        .child(menus.select(
+            "An order every",
+            &ORDERS_MS,
+            plan.order_ms,
+            false,
+            order_interval,
+            |plan, n| {
+                plan.order_ms = n;
+            },
+        ))
+        .child(menus.select("Messages lost", &LOSSES, plan.loss, false, percent, |plan, n| {
             plan.loss = n;
         }))
-        .child(pick.select(
+        .child(menus.select(
             "Crash a server every",
-            &STORMS_MS,
-            plan.storm_ms,
+            &CRASHES_MS,
+            plan.crash_ms,
             false,
-            never,
+            crash_interval,
             |plan, n| {
-                plan.storm_ms = n;
+                plan.crash_ms = n;
             },
         ))
 }
 
-/// Starting, stopping, going on.
+/// The buttons that start, stop and continue a run.
 fn main_buttons(run: Option<&Run>, is_busy: bool, on: &Callback<UserAction>) -> Tag {
-    let button = |class: &'static str, label: &'static str, wish: UserAction, is_disabled: bool| {
-        tag!(button, class: class, disabled: is_disabled)
-            .key(label)
-            .clicked(on.reform(move |_| wish.clone()))
-            .text(label)
-    };
+    let button =
+        |class: &'static str, label: &'static str, action: UserAction, is_disabled: bool| {
+            tag!(button, class: class, disabled: is_disabled)
+                .key(label)
+                .clicked(on.reform(move |_| action.clone()))
+                .text(label)
+        };
     let buttons = match run.map(|run| run.phase) {
         None => vec![button("go", "Start the servers", UserAction::Start, is_busy)],
-        Some(Phase::Going) => {
+        Some(Phase::Running) => {
             vec![button("go", "Stop and check the properties", UserAction::Finish, false)]
         }
         Some(Phase::Settling(_)) => {
             vec![button("go", "Stop and check the properties", UserAction::Finish, true)]
         }
-        Some(Phase::AtRest | Phase::Restless) => {
-            vec![button("go", "Continue", UserAction::GoOn, false)]
+        Some(Phase::AtRest | Phase::TimedOut) => {
+            vec![button("go", "Continue", UserAction::Resume, false)]
         }
     };
     let remove =
@@ -94,14 +109,14 @@ fn main_buttons(run: Option<&Run>, is_busy: bool, on: &Callback<UserAction>) -> 
     tag!(div, class: "row").children(buttons).maybe(remove)
 }
 
-/// What may be done with the servers that run.
-fn deeds(run: &Run, on: &Callback<UserAction>) -> Tag {
-    let is_going = run.phase == Phase::Going;
+/// The buttons that place orders, and crash or restart servers.
+fn action_buttons(run: &Run, on: &Callback<UserAction>) -> Tag {
+    let is_going = run.phase == Phase::Running;
     let act = |label: String, text: String, is_disabled: bool| {
-        let wish = UserAction::Act(text);
+        let action = UserAction::Act(text);
         tag!(button, disabled: is_disabled)
             .key(label.clone())
-            .clicked(on.reform(move |_| wish.clone()))
+            .clicked(on.reform(move |_| action.clone()))
             .text(label)
     };
     let protocol = &run.cluster.protocol;
@@ -123,33 +138,34 @@ fn deeds(run: &Run, on: &Callback<UserAction>) -> Tag {
             }
         }
     });
-    let trap = tag!(button, disabled: !is_going, "aria-pressed": if run.has_trap { "true" } else { "false" })
-        .clicked(on.reform(|_| UserAction::Trap))
+    let pressed = if run.crashes_in_doubt { "true" } else { "false" };
+    let crash_in_doubt = tag!(button, disabled: !is_going, "aria-pressed": pressed)
+        .clicked(on.reform(|_| UserAction::CrashInDoubt))
         .text("Crash Coordinator when all are in doubt");
     tag!(div, class: "row commit-deeds")
         .child(tag!(div, class: "row").children(orders))
         .child(tag!(div, class: "row").children(servers))
-        .child(trap)
+        .child(crash_in_doubt)
 }
 
-/// Where choices go.
-struct Pick<'a> {
+/// Builds the settings' menus, and sends each changed plan to the panel.
+struct Menus<'a> {
     plan: Plan,
     on: &'a Callback<UserAction>,
 }
 
-impl Pick<'_> {
+impl Menus<'_> {
     fn select(
         &self,
         label: &'static str,
         options: &'static [u32],
         chosen: u32,
         is_disabled: bool,
-        words: fn(u32) -> String,
+        label_of: fn(u32) -> String,
         set: fn(&mut Plan, u32),
     ) -> Tag {
         let plan = self.plan;
-        let hear = self.on.reform(move |event: Event| {
+        let on_change = self.on.reform(move |event: Event| {
             let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let index = usize::try_from(index).unwrap_or(0);
             let mut plan = plan;
@@ -157,23 +173,23 @@ impl Pick<'_> {
             UserAction::Set(plan)
         });
         let options = options.iter().map(|option| {
-            tag!(option, selected: *option == chosen).key(*option).text(words(*option))
+            tag!(option, selected: *option == chosen).key(*option).text(label_of(*option))
         });
         tag!(label, class: "commit-choice")
             .child(tag!(span).text(label))
-            .child(tag!(select, disabled: is_disabled).changed(hear).children(options))
+            .child(tag!(select, disabled: is_disabled).changed(on_change).children(options))
     }
 }
 
-fn wire(ms: u32) -> String {
+fn latency(ms: u32) -> String {
     [&ms.to_string(), " ms"].concat()
 }
 
-fn hand(ms: u32) -> String {
+fn order_interval(ms: u32) -> String {
     if ms == 0 { "by hand".to_owned() } else { seconds(ms) }
 }
 
-fn never(ms: u32) -> String {
+fn crash_interval(ms: u32) -> String {
     if ms == 0 { "never".to_owned() } else { seconds(ms) }
 }
 

@@ -7,7 +7,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::{JsCast, JsValue};
 
-/// What a worker is told first: which server it is, and how it starts.
+/// The first message to a worker: which server it is, and how it starts.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Start {
     /// The parameters, in the order of the lab's knobs.
@@ -16,7 +16,7 @@ pub struct Start {
     pub node: Node,
     /// The seed of its draws.
     pub seed: u64,
-    /// What the journal knows of its earlier lives.
+    /// What the journal knows of its earlier starts.
     pub past: Past,
     /// The folder of its log.
     pub folder: String,
@@ -26,7 +26,7 @@ pub struct Start {
     pub begun_ms: f64,
 }
 
-/// What the journal knows of a server's earlier lives.
+/// What the journal knows of a server's earlier starts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Past {
     /// How often it has started.
@@ -35,16 +35,17 @@ pub struct Past {
     pub lamport: u64,
 }
 
-/// A message, as it travels.
+/// A protocol message between two nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Letter {
-    /// Who sent it.
+#[serde(rename = "Letter")]
+pub struct Packet {
+    /// The sender.
     pub from: Node,
-    /// To whom.
+    /// The receiver.
     pub to: Node,
     /// The sender's Lamport clock.
     pub lamport: u64,
-    /// What it says.
+    /// The message in its text form.
     pub text: String,
     /// In two or three words.
     pub caption: String,
@@ -52,54 +53,61 @@ pub struct Letter {
 
 /// What the page sends to a worker that runs a server.
 #[derive(Debug, Serialize, Deserialize)]
-pub enum Post {
+#[serde(rename = "Post")]
+pub enum PageMessage {
     /// A message has arrived.
-    Letter(Letter),
+    #[serde(rename = "Letter")]
+    Packet(Packet),
     /// The journal has all of its steps up to this Lamport clock.
-    Noted(u64),
+    #[serde(rename = "Noted")]
+    Journaled(u64),
 }
 
 /// What a worker sends to the page.
 #[derive(Debug, Serialize, Deserialize)]
-pub enum Word {
-    /// It has taken something in.
+#[serde(rename = "Word")]
+pub enum WorkerMessage {
+    /// The server has handled an input.
     Turn(Box<Turn>),
     /// It cannot go on, and why.
     Failed(String),
 }
 
-/// What came of an input.
+/// The result of an input.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Turn {
-    /// What the judge reads of it: a line of the journal.
+    /// The step's line of the journal.
     pub journal: String,
-    /// What the next life of the server must know of this one.
+    /// What the server needs at its next start.
     pub past: Past,
     /// What the server sends.
-    pub letters: Vec<Letter>,
+    #[serde(rename = "letters")]
+    pub packets: Vec<Packet>,
     /// Whether it has just started.
     pub is_boot: bool,
     /// What was written to the file since the last turn, as it stands there; where the server has
     /// just started, all that the file holds.
     pub written: String,
-    /// What there is to tell, in plain words.
+    /// The step's facts, in plain words.
     pub said: Vec<String>,
-    /// Orders of which customers have heard: whether they were committed.
+    /// For each answer that customers have received: whether the order was committed.
     pub answered: Vec<bool>,
-    /// The server after it.
-    pub portrait: Portrait,
+    /// The server's state after the step.
+    #[serde(rename = "portrait")]
+    pub snapshot: Snapshot,
 }
 
-/// What a server says of itself.
+/// A server's state, as the picture shows it.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Portrait {
-    /// What it knows.
+#[serde(rename = "Portrait")]
+pub struct Snapshot {
+    /// Its memory.
     pub memory: Vec<Row>,
     /// What its log holds, as read from its file.
     pub log: Vec<Row>,
     /// Records that have not reached the file, and whether it waits for them.
     pub unwritten: Vec<(String, bool)>,
-    /// What it has.
+    /// Its resources.
     pub shelves: Vec<Holding>,
     /// The servers that it waits for, each once.
     pub waits: Vec<Node>,
@@ -107,11 +115,11 @@ pub struct Portrait {
     pub locked: Vec<u16>,
     /// Orders about which it is in doubt.
     pub in_doubt: Vec<u16>,
-    /// Only a message or a person can move it.
+    /// It waits for neither a timer nor its disk.
     pub is_at_rest: bool,
 }
 
-/// A line of what a server knows or has written.
+/// A line of a server's memory or log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
     key: String,
@@ -157,16 +165,16 @@ impl From<&Holding> for Resource {
     }
 }
 
-/// As a value that can be posted.
+/// Serializes a message for `postMessage`.
 ///
 /// # Panics
-/// Never: all of these have a form in bytes.
+/// Never: all these messages can be serialized.
 pub fn write<T: Serialize>(what: &T) -> JsValue {
     let bytes = postcard::to_allocvec(what).expect("what is said has a form in bytes");
     Uint8Array::from(&*bytes).into()
 }
 
-/// Reads it; `None` where it is something else.
+/// Deserializes a message; `None` if the value is not one.
 pub fn read<T: DeserializeOwned>(value: &JsValue) -> Option<T> {
     postcard::from_bytes(&value.dyn_ref::<Uint8Array>()?.to_vec()).ok()
 }

@@ -2,15 +2,14 @@
 //! functions, with its log in a file of the origin-private file system. A crash is the end of the
 //! worker's thread; a restart reads the file.
 //!
-//! [`actor`] is a role with its timers and its file ([`opfs`]), [`work`] puts one into a worker;
-//! they say [`messages`]. On the page a [`run`] hires the workers and is their network ([`mail`]) and
-//! their customers; [`tally`] counts, [`picture`] draws, and what happened is judged by the model
-//! when all has come to rest.
+//! [`actor`] is a role with its timers and its file ([`opfs`]), and [`worker`] runs one in a worker. Workers and page
+//! exchange [`messages`]. On the page, a [`run`] spawns the workers, and is their [`network`] and their customers.
+//! [`tally`] counts, and [`picture`] draws. When all servers are idle, [`verdict`] checks the run against the model.
 
 mod actor;
 mod controls;
-mod mail;
 mod messages;
+mod network;
 mod opfs;
 mod panel;
 mod picture;
@@ -20,7 +19,7 @@ mod results;
 mod run;
 mod tally;
 mod verdict;
-mod work;
+mod worker;
 
 use lab_kit::web::real::{PanelContext, Real};
 use lab_kit::{Chunk, chunk};
@@ -28,7 +27,11 @@ use panel::Panel;
 use yew::{Html, html};
 
 /// What the lab does for real.
-pub static REAL: Chunk<Real> = chunk!(real_two_phase_commit: Real = Real { panel: draw, style: include_str!("style.css"), work: work::work });
+pub static REAL: Chunk<Real> = chunk!(real_two_phase_commit: Real = Real {
+    panel: draw,
+    style: include_str!("style.css"),
+    work: worker::run
+});
 
 fn draw(ground: &PanelContext) -> Html {
     html! { <Panel ground={ground.clone()} /> }

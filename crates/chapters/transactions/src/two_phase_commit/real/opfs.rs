@@ -1,9 +1,8 @@
 //! Files that belong to this site alone: the browser's origin-private file system.
 //!
-//! Each run has a folder of its own under a random name, and as long as its tab lives it holds a
-//! lock of that name (Web Locks). So two tabs do not meet, and what a closed tab has left behind is
-//! told apart by its lock being free. Only a worker may write to a file without waiting, and only one
-//! at a time: the handle of a worker that was ended is given back by the browser, if not at once.
+//! Each run has a folder with a random name, and holds a Web Lock of that name while its tab is open. So two tabs never
+//! share a folder, and a free lock marks the folder of a closed tab. Only a worker can write to a file synchronously,
+//! and only one at a time. The browser releases the handle of a terminated worker, but not at once.
 
 use gloo::timers::callback::Timeout;
 use js_sys::{Error, IteratorNext, Promise};
@@ -18,18 +17,17 @@ use web_sys::{
 };
 
 /// The folder of all runs of this lab.
-const SHELF: &str = "two-phase-commit";
+const LAB_FOLDER: &str = "two-phase-commit";
 /// Folders of closed tabs that are removed at one start, at most.
-const SWEPT_MOST: usize = 64;
-/// A file that somebody else still holds, or a folder with such a file, is tried again after so many
-/// milliseconds,
-const AGAIN_MS: u32 = 20;
-/// and so often: four seconds in all.
-const TRIES: u32 = 200;
+const MAX_SWEPT: usize = 64;
+/// The delay between two attempts to open a locked file or to remove its folder, in milliseconds.
+const RETRY_MS: u32 = 20;
+/// The number of attempts: four seconds in all.
+const MAX_ATTEMPTS: u32 = 200;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Looked up when it is called: an old browser has no such function, and says so.
+    /// Looked up at the call, so that an old browser without this function returns an error.
     #[wasm_bindgen(catch, js_namespace = ["navigator", "storage"], js_name = getDirectory)]
     fn root() -> Result<Promise, JsValue>;
 
@@ -41,7 +39,7 @@ extern "C" {
 /// Whether the browser has such files for this page.
 ///
 /// # Errors
-/// What it says, where it has none or forbids them.
+/// The browser's error, if it has no such files or forbids them.
 pub async fn probe() -> Result<(), String> {
     let probe = async { wait::<FileSystemDirectoryHandle>(root()?).await };
     probe.await.map(drop).map_err(|why| words(&why))
@@ -50,8 +48,8 @@ pub async fn probe() -> Result<(), String> {
 /// The folder of one run. It is removed with this value.
 pub struct Folder {
     name: String,
-    shelf: FileSystemDirectoryHandle,
-    /// The lock that says that somebody still has it.
+    parent: FileSystemDirectoryHandle,
+    /// The lock that marks the folder as in use.
     lock: Option<Held>,
 }
 
@@ -59,23 +57,23 @@ impl Folder {
     /// Makes a folder, and removes those of tabs that were closed.
     ///
     /// # Errors
-    /// What the browser says, where it has no such files or forbids them.
+    /// The browser's error, if it has no such files or forbids them.
     pub async fn make() -> Result<Folder, String> {
         Folder::try_make().await.map_err(|why| words(&why))
     }
 
     async fn try_make() -> Result<Folder, JsValue> {
         let root: FileSystemDirectoryHandle = wait(root()?).await?;
-        let shelf = directory(&root, SHELF).await?;
-        let swept = shelf.clone();
+        let parent = directory(&root, LAB_FOLDER).await?;
+        let swept = parent.clone();
         spawn_local(async move {
-            // Whatever is still in the way then is removed at another start.
+            // A folder that cannot be removed now is removed at a later start.
             let _ = sweep(&swept).await;
         });
         let name = random_name();
         let lock = web_lock::hold(&lock_of(&name)).await;
-        wait::<JsValue>(make_directory(&shelf, &name)).await?;
-        Ok(Folder { name, shelf, lock })
+        wait::<JsValue>(make_directory(&parent, &name)).await?;
+        Ok(Folder { name, parent, lock })
     }
 
     /// Its name, by which a worker finds it.
@@ -87,10 +85,10 @@ impl Folder {
 impl Drop for Folder {
     /// Removes the folder as soon as the browser has taken back the handles of ended workers.
     fn drop(&mut self) {
-        let (shelf, name) = (self.shelf.clone(), std::mem::take(&mut self.name));
+        let (parent, name) = (self.parent.clone(), std::mem::take(&mut self.name));
         let lock = self.lock.take();
         spawn_local(async move {
-            remove(&shelf, &name).await;
+            remove(&parent, &name).await;
             // What could not be removed is removed at the next start, now that the lock is free.
             drop(lock);
         });
@@ -103,51 +101,50 @@ pub struct File {
     end: f64,
 }
 
-/// Why a file cannot be had.
+/// Why a file cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Unopened {
-    /// Another worker holds it, though it was waited for.
+pub enum OpenError {
+    /// Another worker still holds it after all attempts.
     Held,
-    /// What the browser says.
+    /// The browser's error.
     Refused(String),
 }
 
 impl File {
-    /// Opens a file of a folder, and makes it where there is none. As long as the handle of a worker
-    /// that was ended is not given back, it waits.
+    /// Opens a file of a folder, and creates it if needed. Retries while a terminated worker's handle still locks it.
     ///
     /// # Errors
-    /// Where the browser cannot or will not, or another holds the file for too long.
-    pub async fn open(folder: &str, name: &str) -> Result<File, Unopened> {
-        let refused = |why: JsValue| Unopened::Refused(words(&why));
+    /// If the browser refuses, or another worker holds the file for too long.
+    pub async fn open(folder: &str, name: &str) -> Result<File, OpenError> {
+        let refused = |why: JsValue| OpenError::Refused(words(&why));
         let file = File::find(folder, name).await.map_err(refused)?;
         let file: &Openable = file.unchecked_ref();
-        for _ in 0..TRIES {
+        for _ in 0..MAX_ATTEMPTS {
             match wait::<FileSystemSyncAccessHandle>(file.open().map_err(refused)?).await {
                 Ok(handle) => {
                     let end = handle.get_size().map_err(refused)?;
                     return Ok(File { handle, end });
                 }
-                Err(why) if is_held(&why) => sleep(AGAIN_MS).await,
+                Err(why) if is_held(&why) => sleep(RETRY_MS).await,
                 Err(why) => return Err(refused(why)),
             }
         }
-        Err(Unopened::Held)
+        Err(OpenError::Held)
     }
 
     async fn find(folder: &str, name: &str) -> Result<FileSystemFileHandle, JsValue> {
         let root: FileSystemDirectoryHandle = wait(root()?).await?;
-        let shelf = directory(&root, SHELF).await?;
-        let folder: FileSystemDirectoryHandle = wait(shelf.get_directory_handle(folder)).await?;
+        let parent = directory(&root, LAB_FOLDER).await?;
+        let folder: FileSystemDirectoryHandle = wait(parent.get_directory_handle(folder)).await?;
         let options = FileSystemGetFileOptions::new();
         options.set_create(true);
         wait(folder.get_file_handle_with_options(name, &options)).await
     }
 
-    /// All that is in it from a place on.
+    /// Reads from an offset to the end.
     ///
     /// # Errors
-    /// What the browser says.
+    /// The browser's error.
     pub fn read(&self, from: f64) -> Result<Vec<u8>, String> {
         let mut bytes = vec![0; (self.end - from).max(0.0) as usize];
         let read = self.handle.read_with_u8_array_and_options(&mut bytes, &at(from));
@@ -156,20 +153,20 @@ impl File {
         Ok(bytes)
     }
 
-    /// Cuts off what stands behind so many bytes.
+    /// Truncates the file to this length.
     ///
     /// # Errors
-    /// What the browser says.
-    pub fn cut(&mut self, end: f64) -> Result<(), String> {
+    /// The browser's error.
+    pub fn truncate(&mut self, end: f64) -> Result<(), String> {
         self.handle.truncate_with_f64(end).map_err(|why| words(&why))?;
         self.end = end;
         Ok(())
     }
 
-    /// Writes at its end, and returns when that has left the browser's buffers: where it stands.
+    /// Appends and flushes the bytes. Returns the offset at which they begin.
     ///
     /// # Errors
-    /// What the browser says, where there is no room for instance.
+    /// The browser's error, for example if the storage is full.
     pub fn append(&mut self, bytes: &[u8]) -> Result<f64, String> {
         let written = self.handle.write_with_u8_array_and_options(bytes, &at(self.end));
         let written = written.map_err(|why| words(&why))?;
@@ -177,23 +174,23 @@ impl File {
             return Err("there is no space left for it".to_owned());
         }
         self.handle.flush().map_err(|why| words(&why))?;
-        let place = self.end;
+        let offset = self.end;
         self.end += written;
-        Ok(place)
+        Ok(offset)
     }
 }
 
-fn at(place: f64) -> FileSystemReadWriteOptions {
+fn at(offset: f64) -> FileSystemReadWriteOptions {
     let options = FileSystemReadWriteOptions::new();
-    options.set_at_f64(place);
+    options.set_at_f64(offset);
     options
 }
 
 /// Removes the folders whose tabs are gone: their locks are free.
-async fn sweep(shelf: &FileSystemDirectoryHandle) -> Result<(), JsValue> {
+async fn sweep(parent: &FileSystemDirectoryHandle) -> Result<(), JsValue> {
     let mut names = Vec::new();
-    let keys = shelf.keys();
-    while names.len() < SWEPT_MOST {
+    let keys = parent.keys();
+    while names.len() < MAX_SWEPT {
         let next: IteratorNext = wait(keys.next()?).await?;
         if next.done() {
             break;
@@ -202,14 +199,14 @@ async fn sweep(shelf: &FileSystemDirectoryHandle) -> Result<(), JsValue> {
     }
     for name in names {
         if let Some(_lock) = web_lock::hold_if_free(&lock_of(&name)).await {
-            remove(shelf, &name).await;
+            remove(parent, &name).await;
         }
     }
     Ok(())
 }
 
 fn lock_of(name: &str) -> String {
-    ["faultline ", SHELF, " ", name].concat()
+    ["faultline ", LAB_FOLDER, " ", name].concat()
 }
 
 fn random_name() -> String {
@@ -229,15 +226,15 @@ fn make_directory(of: &FileSystemDirectoryHandle, name: &str) -> Promise {
     of.get_directory_handle_with_options(name, &options)
 }
 
-/// Removes a folder as soon as nobody holds a file of it, if that comes in time.
+/// Removes a folder. Retries for a while if a worker still holds one of its files.
 async fn remove(of: &FileSystemDirectoryHandle, name: &str) {
     let options = FileSystemRemoveOptions::new();
     options.set_recursive(true);
-    for _ in 0..TRIES {
+    for _ in 0..MAX_ATTEMPTS {
         if wait::<JsValue>(of.remove_entry_with_options(name, &options)).await.is_ok() {
             return;
         }
-        sleep(AGAIN_MS).await;
+        sleep(RETRY_MS).await;
     }
 }
 

@@ -1,4 +1,4 @@
-//! The panel: it starts a run, watches it, and has it judged when it has come to rest.
+//! The panel: it starts a run, shows it, and checks it against the model when all servers are idle.
 
 use super::controls;
 use super::opfs::{self, Folder};
@@ -6,7 +6,7 @@ use super::picture;
 use super::plan::Plan;
 use super::results;
 use super::run::{self, Phase, Run};
-use super::verdict::{self, Sentence};
+use super::verdict::{self, Report};
 use crate::shop::view::picture::draw;
 use crate::two_phase_commit::rules::TwoPhase;
 use gloo::render::{AnimationFrame, request_animation_frame};
@@ -20,50 +20,50 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
-/// The picture is drawn again at most this often, in milliseconds,
+/// The shortest time between two redraws, in milliseconds.
 const FRAME_MS: f64 = 30.0;
-/// and at least this often, since it says how long things last.
+/// The longest time between two redraws, because the picture shows running durations.
 const IDLE_MS: f64 = 250.0;
 
 /// Properties of [`Panel`].
 #[derive(Properties, PartialEq)]
 pub struct PanelProps {
-    /// On what it stands.
+    /// The panel's surroundings: its width, whether it is shown, and how to spawn workers.
     pub ground: PanelContext,
 }
 
-/// What a person wants.
+/// A user action.
 #[derive(Clone)]
 pub enum UserAction {
-    /// Another setting.
+    /// Change a setting.
     Set(Plan),
-    /// Servers.
+    /// Start the servers.
     Start,
-    /// That it comes to rest and is judged.
+    /// Let the open orders finish, then check the run.
     Finish,
-    /// That it goes on after that.
-    GoOn,
-    /// That it ends, and its files go.
+    /// Continue a finished run.
+    Resume,
+    /// End the run, and delete its files.
     Remove,
-    /// That the coordinator crashes when all services are in doubt, or does not after all.
-    Trap,
+    /// Toggle whether the coordinator crashes when all services are in doubt.
+    CrashInDoubt,
     /// An action of the model, in its text form.
     Act(String),
-    /// Something with a message on its way.
+    /// Deliver, drop, duplicate or delay a message in flight.
     Deed(Deed),
-    /// The journal as a file.
+    /// Download the journal.
     Save,
 }
 
 /// What happens to the panel.
 pub enum PanelMsg {
-    /// A person wants something.
-    Wish(UserAction),
-    /// Whether there are files.
+    /// The user has acted.
+    User(UserAction),
+    /// Whether the browser has the origin-private file system.
     Probed(Result<(), String>),
-    /// There is a folder, or not: for the run of this number.
-    Made(u32, Result<Folder, String>),
-    /// Something happens to the run of this number.
+    /// The result of creating the folder for the run of this epoch.
+    FolderCreated(u32, Result<Folder, String>),
+    /// An event of the run of this epoch.
     Run(u32, run::Event),
     /// A frame of the browser.
     Frame,
@@ -73,11 +73,11 @@ pub enum PanelMsg {
 pub struct Panel {
     plan: Plan,
     run: Option<Run>,
-    /// Tells what concerns this run from what concerned earlier ones.
+    /// Grows with every stop, so that events of earlier runs are ignored.
     epoch: u32,
-    is_making: bool,
+    is_creating_folder: bool,
     began_ms: f64,
-    sentence: Option<Sentence>,
+    report: Option<Report>,
     /// Why there are no files.
     missing: Option<String>,
     failed: Option<String>,
@@ -97,9 +97,9 @@ impl Component for Panel {
             plan: Plan::default(),
             run: None,
             epoch: 0,
-            is_making: false,
+            is_creating_folder: false,
             began_ms: 0.0,
-            sentence: None,
+            report: None,
             missing: None,
             failed: None,
             frame: None,
@@ -110,14 +110,14 @@ impl Component for Panel {
 
     fn update(&mut self, ctx: &Context<Self>, msg: PanelMsg) -> bool {
         match msg {
-            PanelMsg::Wish(wish) => self.wish(ctx, wish),
+            PanelMsg::User(action) => self.on_action(ctx, action),
             PanelMsg::Probed(probed) => self.missing = probed.err(),
-            // A folder that nobody waits for any more is removed with its value.
-            PanelMsg::Made(epoch, _) if epoch != self.epoch => return false,
-            PanelMsg::Made(_, made) => self.begin(ctx, made),
+            // The folder of an earlier run is dropped here, which removes it.
+            PanelMsg::FolderCreated(epoch, _) if epoch != self.epoch => return false,
+            PanelMsg::FolderCreated(_, folder_result) => self.begin(ctx, folder_result),
             PanelMsg::Run(epoch, _) if epoch != self.epoch => return false,
             PanelMsg::Run(_, event) => {
-                self.go(|run, now_ms| run.hear(event, now_ms));
+                self.with_run(|run, now_ms| run.handle(event, now_ms));
                 // The next frame draws it, with what else has happened by then.
                 self.is_dirty = true;
                 return self.failed.is_some();
@@ -128,24 +128,24 @@ impl Component for Panel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let on = ctx.link().callback(PanelMsg::Wish);
+        let on = ctx.link().callback(PanelMsg::User);
         let panel = tag!(div, class: "commit-real");
         if let Some(why) = &self.missing {
             return panel.child(missing(why)).into();
         }
         let run = self.run.as_ref();
         let now = now_ms();
-        let (sentence, failed) = (self.sentence.as_ref(), self.failed.as_deref());
-        let story = results::story(run, self.is_making, sentence, failed, now);
+        let (report, failed) = (self.report.as_ref(), self.failed.as_deref());
+        let story = results::story(run, self.is_creating_folder, report, failed, now);
         let stage = stage(self.plan, run, &ctx.props().ground, &on, now);
-        let controls = controls::buttons(run, self.is_making, &on).child(match run {
+        let controls = controls::buttons(run, self.is_creating_folder, &on).child(match run {
             Some(run) => results::figures(run, now),
             None => tag!(p, class: "soft").text(results::INTRODUCTION),
         });
         panel
             .child(screen(results::QUESTION, story, stage, controls))
-            .child(controls::settings(self.plan, run, self.is_making, &on))
-            .child(tag!(div).maybe(run.zip(sentence).map(|(run, of)| laws(run, of, &on))))
+            .child(controls::settings(self.plan, run, self.is_creating_folder, &on))
+            .child(tag!(div).maybe(run.zip(report).map(|(run, of)| laws(run, of, &on))))
             .child(tag!(div).maybe(run.map(|run| self.below(run))))
             .into()
     }
@@ -154,41 +154,41 @@ impl Component for Panel {
 impl Panel {
     fn below(&self, run: &Run) -> Tag {
         tag!(div, class: "commit-below")
-            .child(results::happenings(run, self.began_ms))
+            .child(results::recent_events(run, self.began_ms))
             .child(results::files(run))
     }
 
-    fn wish(&mut self, ctx: &Context<Self>, wish: UserAction) {
-        match wish {
+    fn on_action(&mut self, ctx: &Context<Self>, action: UserAction) {
+        match action {
             UserAction::Set(plan) => {
                 self.plan = plan;
-                if let Some(run) = self.run.as_mut().filter(|run| run.plan.suits(&plan)) {
-                    run.turn(plan);
+                if let Some(run) = self.run.as_mut().filter(|run| run.plan.is_compatible(&plan)) {
+                    run.set_plan(plan);
                 }
             }
             UserAction::Start => self.start(ctx),
-            UserAction::Finish => self.go(Run::settle),
-            UserAction::GoOn => {
-                self.sentence = None;
-                self.go(|run, _| {
-                    run.go_on();
+            UserAction::Finish => self.with_run(Run::settle),
+            UserAction::Resume => {
+                self.report = None;
+                self.with_run(|run, _| {
+                    run.resume();
                     Ok(())
                 });
             }
             UserAction::Remove => self.stop(),
-            UserAction::Trap => {
+            UserAction::CrashInDoubt => {
                 if let Some(run) = &mut self.run {
-                    run.has_trap = !run.has_trap;
+                    run.crashes_in_doubt = !run.crashes_in_doubt;
                 }
             }
-            UserAction::Act(text) => self.go(|run, now_ms| run.act(&text, now_ms)),
-            UserAction::Deed(deed) => self.go(|run, now_ms| {
-                run.meddle(&deed, now_ms);
+            UserAction::Act(text) => self.with_run(|run, now_ms| run.act(&text, now_ms)),
+            UserAction::Deed(deed) => self.with_run(|run, now_ms| {
+                run.act_on_message(&deed, now_ms);
                 Ok(())
             }),
             UserAction::Save => {
-                if let (Some(run), Some(sentence)) = (&self.run, &self.sentence) {
-                    let text = sentence.text(&run.cluster);
+                if let (Some(run), Some(report)) = (&self.run, &self.report) {
+                    let text = report.text(&run.cluster);
                     download::save("two-phase-commit-journal.txt", "text/plain", &text);
                 }
             }
@@ -198,20 +198,21 @@ impl Panel {
     /// Makes a folder; the rest follows when it is there.
     fn start(&mut self, ctx: &Context<Self>) {
         self.stop();
-        self.is_making = true;
+        self.is_creating_folder = true;
         let (link, epoch) = (ctx.link().clone(), self.epoch);
         spawn_local(async move {
-            link.send_message(PanelMsg::Made(epoch, Folder::make().await));
+            link.send_message(PanelMsg::FolderCreated(epoch, Folder::make().await));
         });
     }
 
-    fn begin(&mut self, ctx: &Context<Self>, made: Result<Folder, String>) {
-        self.is_making = false;
+    fn begin(&mut self, ctx: &Context<Self>, folder_result: Result<Folder, String>) {
+        self.is_creating_folder = false;
         let epoch = self.epoch;
         let on = ctx.link().callback(move |event| PanelMsg::Run(epoch, event));
         let hire = ctx.props().ground.hire;
         self.began_ms = now_ms();
-        let run = made.and_then(|folder| Run::start(self.plan, folder, hire, on, self.began_ms));
+        let run =
+            folder_result.and_then(|folder| Run::start(self.plan, folder, hire, on, self.began_ms));
         match run {
             Ok(run) => {
                 self.run = Some(run);
@@ -221,8 +222,8 @@ impl Panel {
         }
     }
 
-    /// Does something with the run, which ends where that cannot be done.
-    fn go(&mut self, what: impl FnOnce(&mut Run, f64) -> Result<(), String>) {
+    /// Applies an operation to the run. An error ends the run.
+    fn with_run(&mut self, what: impl FnOnce(&mut Run, f64) -> Result<(), String>) {
         if let Some(Err(why)) = self.run.as_mut().map(|run| what(run, now_ms())) {
             self.fail(why);
         }
@@ -231,8 +232,8 @@ impl Panel {
     fn stop(&mut self) {
         self.epoch += 1;
         self.run = None;
-        self.is_making = false;
-        self.sentence = None;
+        self.is_creating_folder = false;
+        self.report = None;
         self.failed = None;
         self.frame = None;
     }
@@ -247,15 +248,15 @@ impl Panel {
         self.frame = Some(request_animation_frame(move |_| link.send_message(PanelMsg::Frame)));
     }
 
-    /// Looks how far the run is, and says whether to draw it.
+    /// Checks whether the run has finished, and returns whether to redraw.
     fn frame(&mut self, ctx: &Context<Self>) -> bool {
         let now_ms = now_ms();
         let Some(run) = &mut self.run else { return false };
-        if run.is_long() && run.phase == Phase::Going {
-            self.go(Run::settle);
-        } else if run.look(now_ms) {
+        if run.is_journal_full() && run.phase == Phase::Running {
+            self.with_run(Run::settle);
+        } else if run.poll_settled(now_ms) {
             match verdict::judge(run) {
-                Ok(sentence) => self.sentence = Some(sentence),
+                Ok(report) => self.report = Some(report),
                 Err(why) => self.fail(why),
             }
         }
@@ -299,16 +300,16 @@ fn stage(
     noted(draw(&board, shown, &scene), results::NOTE)
 }
 
-/// The verdict on each law, and the journal that it is of.
-fn laws(run: &Run, sentence: &Sentence, on: &Callback<UserAction>) -> Tag {
+/// The verdict on each law, and a button that saves the journal.
+fn laws(run: &Run, report: &Report, on: &Callback<UserAction>) -> Tag {
     let save = tag!(button).clicked(on.reform(|_| UserAction::Save)).text("Save the journal");
     tag!(section, class: "commit-verdict", "aria-labelledby": "commit-verdict-title")
         .child(tag!(h2, id: "commit-verdict-title").text("What the model says about this run"))
-        .child(sentence.table(&run.cluster))
+        .child(report.table(&run.cluster))
         .child(tag!(div, class: "row").child(save))
 }
 
-/// Says in place that there are no files, why, and what would be right.
+/// A notice that the browser has no file system for the logs, with the reason and the remedy.
 fn missing(why: &str) -> Tag {
     let what = [
         "The browser gives this page no files of its own, so the servers cannot keep their logs (",

@@ -1,8 +1,7 @@
-//! The stage of a run for real: what the servers have said of themselves, and what is on its way,
-//! as the picture that the model has, too.
+//! Draws a real run with the model's picture, from the servers' snapshots and the messages in flight.
 
-use super::mail::{InFlight, LOSS_SHOWN_MS, Loss as Lost};
-use super::messages::Portrait;
+use super::messages::Snapshot;
+use super::network::{InFlight, LOSS_SHOWN_MS, Loss as Lost};
 use super::records;
 use super::run::{Phase, Run, Server as Real};
 use crate::cluster::{Action, Direction, Line, Node, Power, Protocol, Resource};
@@ -18,8 +17,8 @@ use widgets::diagram::Colour;
 
 type Act = Action<crate::two_phase_commit::rules::TwoPhase>;
 
-/// So many of a file's latest records are searched for those of one order.
-const RECALLED: usize = 64;
+/// How many of a file's latest records are searched for those of one order.
+const RECORDS_SEARCHED: usize = 64;
 
 /// The servers of a run that has not begun.
 pub fn idle(cluster: &TwoPhaseCommit) -> (Board, Shown) {
@@ -60,7 +59,7 @@ pub fn idle(cluster: &TwoPhaseCommit) -> (Board, Shown) {
 pub fn board(run: &Run, shown: &Shown) -> Board {
     let protocol = &run.cluster.protocol;
     let files: Vec<_> =
-        run.tally.files.iter().map(|file| records::latest(file, RECALLED)).collect();
+        run.tally.files.iter().map(|file| records::latest(file, RECORDS_SEARCHED)).collect();
     let names = |node: Node| {
         let records = files.get(usize::from(node)).into_iter().flatten();
         records.map(|record| protocol.name_record(record)).collect()
@@ -74,25 +73,25 @@ pub fn board(run: &Run, shown: &Shown) -> Board {
 }
 
 /// A stock is refilled after each sale, so its count would seem to say that nothing was sold.
-fn uncounted(shelf: Resource) -> Resource {
-    Resource { left: shelf.left.filter(|left| shelf.is_single || *left <= 0), ..shelf }
+fn uncounted(resource: Resource) -> Resource {
+    Resource { left: resource.left.filter(|left| resource.is_single || *left <= 0), ..resource }
 }
 
 /// Everything that the picture shows of a run.
 pub fn shown(run: &Run, now_ms: f64) -> Shown {
     let servers = (0..).zip(&run.servers).map(|(node, of)| server(run, node, of, now_ms));
     let servers: Vec<Server> = servers.chain([customers(run)]).collect();
-    let (locks, doubts) = lasting(run, &servers, now_ms);
-    let mail = &run.mail;
+    let (locks, doubts) = periods(run, &servers, now_ms);
+    let network = &run.network;
     Shown {
         links: links(&run.cluster, Some(run)),
-        messages: mail.flights.iter().map(|flight| message(run, flight, now_ms)).collect(),
-        losses: mail.losses.iter().filter_map(|lost| loss(lost, now_ms)).collect(),
+        messages: network.in_flight.iter().map(|flight| message(run, flight, now_ms)).collect(),
+        losses: network.losses.iter().filter_map(|lost| loss(lost, now_ms)).collect(),
         timers: Vec::new(),
         waits: waits(run),
         locks,
         doubts,
-        sent: mail.sent,
+        sent: network.sent,
         forced: run.tally.forced,
         summary: summary(run),
         servers,
@@ -110,7 +109,7 @@ fn summary(run: &Run) -> String {
         ". In doubt: ",
         &run.tally.in_doubt().to_string(),
         ". Messages on their way: ",
-        &run.mail.flights.len().to_string(),
+        &run.network.in_flight.len().to_string(),
         ".",
     ]
     .concat()
@@ -118,7 +117,7 @@ fn summary(run: &Run) -> String {
 
 fn server(run: &Run, node: Node, of: &Real, now_ms: f64) -> Server {
     let is_up = of.power == Power::Up;
-    let Portrait { memory, log, unwritten, shelves, .. } = &of.portrait;
+    let Snapshot { memory, log, unwritten, shelves, .. } = &of.snapshot;
     let slip =
         |(text, is_forced): &(String, bool)| Slip { text: text.clone(), is_forced: *is_forced };
     Server {
@@ -146,9 +145,9 @@ fn server_menu(run: &Run, node: Node, of: &Real) -> Vec<Choice> {
 
 fn customers(run: &Run) -> Server {
     let node = run.cluster.protocol.shop.customers();
-    let Portrait { memory, .. } = &run.hungry;
+    let Snapshot { memory, .. } = &run.customers_snapshot;
     let mut menu = Vec::new();
-    if run.phase == Phase::Going {
+    if run.phase == Phase::Running {
         run.cluster.protocol.errands(&mut |at, errand| {
             let label = run.cluster.protocol.name_errand(at, &errand);
             menu.push(choice(&run.cluster, &Action::Errand(at, errand), &label));
@@ -182,9 +181,9 @@ fn status(run: &Run, node: Node, of: &Real, now_ms: f64) -> Status {
         return status("lost", ["✕ crashed ", &ago(of.since_ms), " ago"].concat());
     }
     let doubts =
-        run.tally.lasting.iter().filter(|lasting| lasting.node == node && lasting.is_doubt);
+        run.tally.periods.iter().filter(|periods| periods.node == node && periods.is_doubt);
     let doubt = doubts.map(|doubt| doubt.since_ms).reduce(f64::min);
-    match (doubt, of.portrait.waits.as_slice()) {
+    match (doubt, of.snapshot.waits.as_slice()) {
         (Some(since_ms), _) => status("doubt", ["◷ in doubt ", &ago(since_ms)].concat()),
         (None, []) => status("ok", "up".to_owned()),
         (None, [on]) => status("wait", ["◷ waits for ", run.cluster.protocol.name(*on)].concat()),
@@ -201,11 +200,11 @@ fn links(cluster: &TwoPhaseCommit, run: Option<&Run>) -> Vec<Link> {
     let nodes = protocol.nodes();
     let pairs = (0..nodes).flat_map(|a| (a + 1..nodes).map(move |b| (a, b)));
     let link = |(a, b)| {
-        let (carries, action, label) = match run.is_none_or(|run| run.mail.carries(a, b)) {
+        let (carries, action, label) = match run.is_none_or(|run| run.network.carries(a, b)) {
             true => (Carries::Yes, Action::Cut(a, b, Direction::Both), "Partition"),
             false => (Carries::Cut, Action::Heal(a, b, Direction::Both), "Heal"),
         };
-        let is_fixed = protocol.is_client(b) || run.is_none_or(|run| run.phase != Phase::Going);
+        let is_fixed = protocol.is_client(b) || run.is_none_or(|run| run.phase != Phase::Running);
         Link {
             a,
             b,
@@ -219,21 +218,21 @@ fn links(cluster: &TwoPhaseCommit, run: Option<&Run>) -> Vec<Link> {
 }
 
 fn message(run: &Run, flight: &InFlight, now_ms: f64) -> Message {
-    let InFlight { number, letter, is_laned, born_ms, due_ms, .. } = flight;
+    let InFlight { number, packet, is_ordered, sent_ms, due_ms, .. } = flight;
     let protocol = &run.cluster.protocol;
-    let (from, to) = (protocol.name(letter.from), protocol.name(letter.to));
-    let [now, born, due] = [now_ms, *born_ms, *due_ms].map(|ms| Time::ZERO + span(ms));
+    let (from, to) = (protocol.name(packet.from), protocol.name(packet.to));
+    let [now, born, due] = [now_ms, *sent_ms, *due_ms].map(|ms| Time::ZERO + span(ms));
     Message {
         number: u64::from(*number),
-        from: letter.from,
-        to: letter.to,
-        text: letter.caption.clone(),
+        from: packet.from,
+        to: packet.to,
+        text: packet.caption.clone(),
         part: now.progress(born, due),
         is_held: false,
         offer: Some(*number),
-        is_laned: *is_laned,
+        is_laned: *is_ordered,
         left: due.since(now),
-        label: [&letter.caption, ", from ", from, " to ", to].concat(),
+        label: [&packet.caption, ", from ", from, " to ", to].concat(),
     }
 }
 
@@ -241,9 +240,9 @@ fn loss(lost: &Lost, now_ms: f64) -> Option<Loss> {
     let age = (now_ms - lost.at_ms) / LOSS_SHOWN_MS;
     (age < 1.0).then(|| Loss {
         key: u64::from(lost.number),
-        from: lost.letter.from,
-        to: lost.letter.to,
-        text: lost.letter.caption.clone(),
+        from: lost.packet.from,
+        to: lost.packet.to,
+        text: lost.packet.caption.clone(),
         part: lost.part,
         age: age.max(0.0),
     })
@@ -251,19 +250,19 @@ fn loss(lost: &Lost, now_ms: f64) -> Option<Loss> {
 
 fn waits(run: &Run) -> Vec<Wait> {
     let customers = run.cluster.protocol.shop.customers();
-    let portraits = (0..)
+    let snapshots = (0..)
         .zip(&run.servers)
         .filter(|(_, server)| server.power == Power::Up)
-        .map(|(node, server)| (node, &server.portrait))
-        .chain([(customers, &run.hungry)]);
+        .map(|(node, server)| (node, &server.snapshot))
+        .chain([(customers, &run.customers_snapshot)]);
     let mut waits: Vec<Wait> = Vec::new();
-    for (from, portrait) in portraits {
-        for on in portrait.waits.iter().copied() {
+    for (from, snapshot) in snapshots {
+        for on in snapshot.waits.iter().copied() {
             if !waits.iter().any(|wait| (wait.from, wait.on) == (from, on)) {
                 let of = run.servers.get(usize::from(on));
                 let is_down = of.is_some_and(|server| server.power == Power::Down);
-                let is_vain = is_down || !run.mail.carries(from, on);
-                let is_in_doubt = !portrait.in_doubt.is_empty();
+                let is_vain = is_down || !run.network.carries(from, on);
+                let is_in_doubt = !snapshot.in_doubt.is_empty();
                 waits.push(Wait { from, on, is_in_doubt, is_vain });
             }
         }
@@ -271,14 +270,14 @@ fn waits(run: &Run) -> Vec<Wait> {
     waits
 }
 
-/// Locks by what is locked, and doubts that hold none.
-fn lasting(run: &Run, servers: &[Server], now_ms: f64) -> (Vec<Lock>, Vec<Doubt>) {
+/// The held locks, the longest held first, and the orders in doubt that hold no lock.
+fn periods(run: &Run, servers: &[Server], now_ms: f64) -> (Vec<Lock>, Vec<Doubt>) {
     let lasts = |node, number, is_doubt| run.tally.lasts(node, number, is_doubt, now_ms).map(span);
     let mut locks = Vec::new();
     for (node, server) in (0..).zip(servers) {
-        for shelf in &server.shelves {
-            locks.extend(shelf.holders.iter().map(|order| Lock {
-                name: shelf.name.clone(),
+        for resource in &server.shelves {
+            locks.extend(resource.holders.iter().map(|order| Lock {
+                name: resource.name.clone(),
                 server: server.name,
                 order: *order,
                 held: lasts(node, *order, false),
@@ -290,11 +289,12 @@ fn lasting(run: &Run, servers: &[Server], now_ms: f64) -> (Vec<Lock>, Vec<Doubt>
         |lock: &Lock| (u64::MAX - lock.held.map_or(0, Span::as_micros), u64::from(lock.order));
     let locks = kernel::order::sorted(locks, longest);
     let name = |node: Node| run.cluster.protocol.name(node);
-    let doubts = run.tally.lasting.iter().filter(|lasting| {
-        let is_it = |lock: &Lock| (lock.server, lock.order) == (name(lasting.node), lasting.number);
-        lasting.is_doubt && !locks.iter().any(is_it)
+    let doubts = run.tally.periods.iter().filter(|periods| {
+        let is_match =
+            |lock: &Lock| (lock.server, lock.order) == (name(periods.node), periods.number);
+        periods.is_doubt && !locks.iter().any(is_match)
     });
-    let doubt = |of: &super::tally::Lasting| Doubt {
+    let doubt = |of: &super::tally::OpenPeriod| Doubt {
         what: "in doubt",
         server: name(of.node),
         order: of.number,

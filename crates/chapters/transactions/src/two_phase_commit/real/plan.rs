@@ -1,25 +1,25 @@
-//! What is run: settings of the panel, and the parameters that they come to.
+//! The panel's settings, and the parameters that follow from them.
 
 use crate::two_phase_commit::rules::KNOBS;
 use kernel::Range;
 
-/// What is set. The first half holds for a run, the second may be turned while it goes on.
+/// The settings. The first four are fixed during a run, and the others can change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
     /// Services that take part.
     pub services: u32,
-    /// What is presumed of an order that nobody remembers, as the knob has it.
+    /// The value of the knob `presume`.
     pub presume: u32,
-    /// What is done wrong, as the knob has it.
+    /// The value of the knob `mistake`.
     pub mistake: u32,
     /// How long a message takes, in milliseconds.
-    pub wire_ms: u32,
-    /// Time between two orders, in milliseconds; zero where a hand places them.
+    pub latency_ms: u32,
+    /// Time between two orders, in milliseconds; zero if the user places them.
     pub order_ms: u32,
     /// Messages lost, per thousand.
     pub loss: u32,
-    /// Time between two crashes, in milliseconds; zero where a hand crashes.
-    pub storm_ms: u32,
+    /// Time between two crashes, in milliseconds; zero if only the user crashes servers.
+    pub crash_ms: u32,
 }
 
 impl Default for Plan {
@@ -28,24 +28,24 @@ impl Default for Plan {
             services: 2,
             presume: 1,
             mistake: 0,
-            wire_ms: 100,
+            latency_ms: 100,
             order_ms: 2_000,
             loss: 0,
-            storm_ms: 0,
+            crash_ms: 0,
         }
     }
 }
 
 impl Plan {
-    /// Whether the same servers can go on under it.
-    pub fn suits(&self, other: &Plan) -> bool {
-        let fixed = |plan: &Plan| (plan.services, plan.presume, plan.mistake, plan.wire_ms);
+    /// Whether running servers can continue under the other plan.
+    pub fn is_compatible(&self, other: &Plan) -> bool {
+        let fixed = |plan: &Plan| (plan.services, plan.presume, plan.mistake, plan.latency_ms);
         fixed(self) == fixed(other)
     }
 
-    /// The lab's knobs. Time-outs grow with the way that messages have.
+    /// The lab's knobs. Timeouts grow with the latency.
     pub fn knobs(&self) -> Vec<i64> {
-        let wire = i64::from(self.wire_ms);
+        let wire = i64::from(self.latency_ms);
         let set = [
             ("services", i64::from(self.services)),
             ("presume", i64::from(self.presume)),
@@ -65,14 +65,14 @@ impl Plan {
         KNOBS.iter().map(|knob| value(knob.key).unwrap_or(knob.default)).collect()
     }
 
-    /// How long a record lies in memory before it is forced to the file, in milliseconds: so that a
-    /// crash may come between, as it may with slower disks.
+    /// The delay before a record is forced to the file, in milliseconds. It lets a crash come in between, as with a
+    /// slower disk.
     pub fn disk_ms(&self) -> u32 {
-        self.wire_ms / 5
+        self.latency_ms / 5
     }
 }
 
-/// An answer of a knob that has a few to choose from; nothing of any other knob.
+/// The name of a choice knob's value. Empty for any other knob.
 pub fn choice(key: &str, at: u32) -> &'static str {
     let knob = KNOBS.iter().find(|knob| knob.key == key);
     match knob.map(|knob| knob.range) {
@@ -88,8 +88,8 @@ mod tests {
 
     #[test]
     fn every_plan_is_within_the_knobs() {
-        for wire_ms in super::super::controls::WIRES_MS {
-            let plan = Plan { wire_ms, services: 5, ..Plan::default() };
+        for latency_ms in super::super::controls::LATENCIES_MS {
+            let plan = Plan { latency_ms, services: 5, ..Plan::default() };
             for (knob, value) in KNOBS.iter().zip(plan.knobs()) {
                 let (low, high) = knob.range.bounds();
                 assert!((low..=high).contains(&value), "{}: {value}", knob.key);

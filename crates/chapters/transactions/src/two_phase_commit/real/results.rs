@@ -3,7 +3,7 @@
 use super::picture::span;
 use super::records;
 use super::run::{Phase, Run};
-use super::verdict::Sentence;
+use super::verdict::Report;
 use crate::cluster::{Node, Power, Protocol};
 use crate::shop::view::since;
 use lab_kit::measure::numbers::{count, counted};
@@ -26,36 +26,36 @@ pub const INTRODUCTION: &str = "Each server here is a thread of its own (a web w
 /// Lines of a file that are shown.
 const TAIL: usize = 5;
 
-/// What is going on.
+/// The status line.
 pub fn story(
     run: Option<&Run>,
-    is_making: bool,
-    sentence: Option<&Sentence>,
+    is_creating_folder: bool,
+    report: Option<&Report>,
     failed: Option<&str>,
     now_ms: f64,
 ) -> Tag {
-    let (tone, words) = match (failed, run, sentence) {
+    let (tone, words) = match (failed, run, report) {
         (Some(why), ..) => ("tone-lost", ["✕ The run failed: ", why, "."].concat()),
-        (None, None, _) if is_making => ("soft", "Creating a folder for the logs.".to_owned()),
+        (None, None, _) if is_creating_folder => ("soft", "Creating a folder for the logs.".to_owned()),
         (None, None, _) => ("", "Nothing runs yet. Start the servers and crash one. Then let the model check every step.".to_owned()),
-        (None, Some(run), Some(sentence)) => {
-            let tone = if sentence.holds() { "tone-ok" } else { "tone-lost" };
-            (tone, [&restless(run), sentence.words().as_str()].concat())
+        (None, Some(run), Some(report)) => {
+            let tone = if report.holds() { "tone-ok" } else { "tone-lost" };
+            (tone, [&timeout_note(run), report.words().as_str()].concat())
         }
-        (None, Some(run), None) => tell(run, now_ms),
+        (None, Some(run), None) => running_status(run, now_ms),
     };
     tag!(p, class: tone, role: "status").text(words)
 }
 
-/// That it did not come to rest, where it did not.
-fn restless(run: &Run) -> String {
+/// A sentence if the servers did not finish in time, otherwise empty.
+fn timeout_note(run: &Run) -> String {
     match run.phase {
-        Phase::Restless => "The servers have not finished within half a minute. ".to_owned(),
+        Phase::TimedOut => "The servers have not finished within half a minute. ".to_owned(),
         _ => String::new(),
     }
 }
 
-fn tell(run: &Run, now_ms: f64) -> (&'static str, String) {
+fn running_status(run: &Run, now_ms: f64) -> (&'static str, String) {
     if let Phase::Settling(_) = run.phase {
         let words = "◷ No new orders and no more faults: the servers finish what is open.";
         return ("tone-wait", words.to_owned());
@@ -77,8 +77,8 @@ fn tell(run: &Run, now_ms: f64) -> (&'static str, String) {
             .concat(),
         ),
         (None, false) => ("tone-wait", ["✕ Down: ", &down.join(", "), "."].concat()),
-        _ if run.is_opening() => ("soft", "The servers are starting.".to_owned()),
-        _ if run.has_trap => {
+        _ if run.is_first_start() => ("soft", "The servers are starting.".to_owned()),
+        _ if run.crashes_in_doubt => {
             ("", "Running. The coordinator will crash when all participants are in doubt.".to_owned())
         }
         _ => {
@@ -96,8 +96,8 @@ pub fn figures(run: &Run, now_ms: f64) -> Tag {
         ("In doubt now", count(tally.in_doubt() as u64)),
         ("Longest doubt", since(span(tally.longest_doubt(now_ms)))),
         ("Crashes", count(tally.crashes)),
-        ("Messages", count(run.mail.sent)),
-        ("Messages lost", count(run.mail.lost)),
+        ("Messages", count(run.network.sent)),
+        ("Messages lost", count(run.network.lost)),
         ("Forced writes", count(tally.forced)),
     ];
     let row = |(name, value): (&'static str, String)| {
@@ -131,8 +131,8 @@ pub fn files(run: &Run) -> Tag {
         .child(tag!(div, class: "commit-columns").children(files))
 }
 
-/// The latest happenings.
-pub fn happenings(run: &Run, began_ms: f64) -> Tag {
+/// The latest events.
+pub fn recent_events(run: &Run, began_ms: f64) -> Tag {
     let line = |(nth, (at_ms, what)): (usize, &(f64, String))| {
         tag!(li)
             .key(nth)
@@ -141,5 +141,5 @@ pub fn happenings(run: &Run, began_ms: f64) -> Tag {
     };
     tag!(section, class: "commit-said", "aria-labelledby": "commit-said-title")
         .child(tag!(h2, id: "commit-said-title").text("Latest events"))
-        .child(tag!(ol).children(run.tally.said.iter().enumerate().map(line)))
+        .child(tag!(ol).children(run.tally.events.iter().enumerate().map(line)))
 }

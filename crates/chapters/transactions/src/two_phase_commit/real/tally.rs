@@ -1,34 +1,34 @@
-//! What came of it so far: counts, and what lasts.
+//! The counters and open periods of a run.
 
-use super::messages::{Portrait, Turn};
+use super::messages::{Snapshot, Turn};
 use crate::cluster::Node;
 
-/// Latest happenings that are kept.
-const SAID_MOST: usize = 8;
+/// How many recent events are kept.
+const MAX_EVENTS: usize = 8;
 /// Counts of a run.
 #[derive(Default)]
 pub struct Tally {
-    /// Orders of which customers heard that they were committed.
+    /// Orders that customers know to be committed.
     pub committed: u64,
-    /// Orders of which customers heard that they came to nothing.
+    /// Orders that customers know to be aborted.
     pub aborted: u64,
-    /// Servers that were ended.
+    /// Server crashes.
     pub crashes: u64,
     /// Times that a file was written and flushed.
     pub forced: u64,
     /// The longest time for which a service was in doubt, in milliseconds.
     pub longest_doubt_ms: f64,
-    /// What lasts.
-    pub lasting: Vec<Lasting>,
-    /// The latest happenings, in plain words, oldest first, with when in milliseconds.
-    pub said: Vec<(f64, String)>,
+    /// The open periods.
+    pub periods: Vec<OpenPeriod>,
+    /// The latest events in plain words, oldest first, each with its time in milliseconds.
+    pub events: Vec<(f64, String)>,
     /// By node: what its file holds.
     pub files: Vec<String>,
 }
 
-/// Something that lasts at a server.
+/// A period in which a server holds a lock or is in doubt.
 #[derive(Clone, Copy)]
-pub struct Lasting {
+pub struct OpenPeriod {
     /// Where.
     pub node: Node,
     /// Of which order.
@@ -40,18 +40,18 @@ pub struct Lasting {
 }
 
 impl Tally {
-    /// Counts of so many servers.
+    /// Empty counters for this many servers.
     pub fn of(servers: usize) -> Tally {
         Tally { files: vec![String::new(); servers], ..Tally::default() }
     }
 
-    /// A server has taken something in.
-    pub fn note(&mut self, node: Node, turn: &Turn, now_ms: f64) {
+    /// Counts a node's step.
+    pub fn record(&mut self, node: Node, turn: &Turn, now_ms: f64) {
         let committed = turn.answered.iter().filter(|is_committed| **is_committed).count();
         self.committed += committed as u64;
         self.aborted += (turn.answered.len() - committed) as u64;
         for said in &turn.said {
-            self.say(said.clone(), now_ms);
+            self.log_event(said.clone(), now_ms);
         }
         if let Some(file) = self.files.get_mut(usize::from(node)) {
             if turn.is_boot {
@@ -61,20 +61,21 @@ impl Tally {
                 file.push_str(&turn.written);
             }
         }
-        self.last(node, &turn.portrait, now_ms);
+        self.update_periods(node, &turn.snapshot, now_ms);
     }
 
-    /// Something to tell.
-    pub fn say(&mut self, what: String, now_ms: f64) {
-        self.said.push((now_ms, what));
-        self.said.drain(..self.said.len().saturating_sub(SAID_MOST));
+    /// Adds an event to the recent ones.
+    pub fn log_event(&mut self, what: String, now_ms: f64) {
+        self.events.push((now_ms, what));
+        self.events.drain(..self.events.len().saturating_sub(MAX_EVENTS));
     }
 
-    /// What lasts at a server goes on across a crash, if it is there again after it.
-    fn last(&mut self, node: Node, portrait: &Portrait, now_ms: f64) {
-        let Tally { lasting, longest_doubt_ms, .. } = self;
-        let sets = [(&portrait.locked, false), (&portrait.in_doubt, true)];
-        lasting.retain(|of| {
+    /// Opens and closes a server's periods by its snapshot. A period continues across a crash if the restart restores
+    /// it.
+    fn update_periods(&mut self, node: Node, snapshot: &Snapshot, now_ms: f64) {
+        let Tally { periods, longest_doubt_ms, .. } = self;
+        let sets = [(&snapshot.locked, false), (&snapshot.in_doubt, true)];
+        periods.retain(|of| {
             let still = |(numbers, is_doubt): &(&Vec<u16>, bool)| {
                 *is_doubt == of.is_doubt && numbers.contains(&of.number)
             };
@@ -86,36 +87,38 @@ impl Tally {
         });
         for (numbers, is_doubt) in sets {
             for number in numbers {
-                let is_it =
-                    |of: &Lasting| (of.node, of.number, of.is_doubt) == (node, *number, is_doubt);
-                if !lasting.iter().any(is_it) {
-                    lasting.push(Lasting { node, number: *number, is_doubt, since_ms: now_ms });
+                let is_match = |of: &OpenPeriod| {
+                    (of.node, of.number, of.is_doubt) == (node, *number, is_doubt)
+                };
+                if !periods.iter().any(is_match) {
+                    periods.push(OpenPeriod { node, number: *number, is_doubt, since_ms: now_ms });
                 }
             }
         }
     }
 
-    /// For how long something has lasted, in milliseconds.
+    /// How long a period has been open, in milliseconds.
     pub fn lasts(&self, node: Node, number: u16, is_doubt: bool, now_ms: f64) -> Option<f64> {
-        let is_it = |of: &&Lasting| (of.node, of.number, of.is_doubt) == (node, number, is_doubt);
-        self.lasting.iter().find(is_it).map(|of| now_ms - of.since_ms)
+        let is_match =
+            |of: &&OpenPeriod| (of.node, of.number, of.is_doubt) == (node, number, is_doubt);
+        self.periods.iter().find(is_match).map(|of| now_ms - of.since_ms)
     }
 
-    /// The longest time in doubt, that which goes on included, in milliseconds.
+    /// The longest time in doubt, including open periods, in milliseconds.
     pub fn longest_doubt(&self, now_ms: f64) -> f64 {
         self.open_doubt(now_ms)
             .map_or(self.longest_doubt_ms, |open| open.max(self.longest_doubt_ms))
     }
 
-    /// For how long somebody has been in doubt, where somebody is, in milliseconds.
+    /// The age of the oldest open period in doubt, if any, in milliseconds.
     pub fn open_doubt(&self, now_ms: f64) -> Option<f64> {
-        let open = self.lasting.iter().filter(|of| of.is_doubt).map(|of| now_ms - of.since_ms);
+        let open = self.periods.iter().filter(|of| of.is_doubt).map(|of| now_ms - of.since_ms);
         open.reduce(f64::max)
     }
 
     /// How many services are in doubt about an order, counted by order and service.
     pub fn in_doubt(&self) -> usize {
-        self.lasting.iter().filter(|of| of.is_doubt).count()
+        self.periods.iter().filter(|of| of.is_doubt).count()
     }
 }
 
@@ -124,33 +127,33 @@ mod tests {
     use super::*;
 
     fn turn(in_doubt: &[u16], is_boot: bool, written: &str) -> Turn {
-        let portrait = Portrait { in_doubt: in_doubt.to_vec(), ..Portrait::default() };
-        Turn { portrait, is_boot, written: written.to_owned(), ..Turn::default() }
+        let snapshot = Snapshot { in_doubt: in_doubt.to_vec(), ..Snapshot::default() };
+        Turn { snapshot, is_boot, written: written.to_owned(), ..Turn::default() }
     }
 
     #[test]
     fn doubt_goes_on_across_a_crash_if_it_is_there_again() {
         let mut tally = Tally::of(2);
-        tally.note(1, &turn(&[7], false, ""), 100.0);
-        tally.note(1, &turn(&[7, 8], true, ""), 400.0);
+        tally.record(1, &turn(&[7], false, ""), 100.0);
+        tally.record(1, &turn(&[7, 8], true, ""), 400.0);
         assert_eq!(tally.lasts(1, 7, true, 500.0), Some(400.0));
         assert_eq!(tally.lasts(1, 8, true, 500.0), Some(100.0));
-        tally.note(1, &turn(&[8], false, ""), 600.0);
+        tally.record(1, &turn(&[8], false, ""), 600.0);
         assert_eq!((tally.in_doubt(), tally.longest_doubt_ms), (1, 500.0));
         assert_eq!(tally.longest_doubt(1_000.0), 600.0);
-        tally.note(1, &turn(&[], false, ""), 1_000.0);
+        tally.record(1, &turn(&[], false, ""), 1_000.0);
         assert_eq!((tally.in_doubt(), tally.longest_doubt(9_000.0)), (0, 600.0));
     }
 
     #[test]
     fn a_file_is_what_its_server_found_when_it_started_and_what_it_wrote_since() {
         let mut tally = Tally::of(1);
-        tally.note(0, &turn(&[], true, ""), 0.0);
-        tally.note(0, &turn(&[], false, "one\n"), 1.0);
-        tally.note(0, &turn(&[], false, "two\n"), 2.0);
+        tally.record(0, &turn(&[], true, ""), 0.0);
+        tally.record(0, &turn(&[], false, "one\n"), 1.0);
+        tally.record(0, &turn(&[], false, "two\n"), 2.0);
         assert_eq!((tally.files[0].as_str(), tally.forced), ("one\ntwo\n", 2));
         // A write that nobody heard of before the crash is there all the same.
-        tally.note(0, &turn(&[], true, "one\ntwo\nthree\n"), 3.0);
+        tally.record(0, &turn(&[], true, "one\ntwo\nthree\n"), 3.0);
         assert_eq!((tally.files[0].as_str(), tally.forced), ("one\ntwo\nthree\n", 2));
     }
 
@@ -158,10 +161,10 @@ mod tests {
     fn answers_are_counted_and_the_latest_happenings_kept() {
         let mut tally = Tally::of(1);
         let answered = vec![true, false, true];
-        tally.note(3, &Turn { answered, ..turn(&[], false, "no file of its own") }, 0.0);
+        tally.record(3, &Turn { answered, ..turn(&[], false, "no file of its own") }, 0.0);
         assert_eq!((tally.committed, tally.aborted), (2, 1));
-        (0..20).for_each(|nth| tally.say(nth.to_string(), 0.0));
-        assert_eq!(tally.said.len(), SAID_MOST);
-        assert_eq!(tally.said.last().map(|(_, said)| said.as_str()), Some("19"));
+        (0..20).for_each(|nth| tally.log_event(nth.to_string(), 0.0));
+        assert_eq!(tally.events.len(), MAX_EVENTS);
+        assert_eq!(tally.events.last().map(|(_, said)| said.as_str()), Some("19"));
     }
 }

@@ -1,4 +1,4 @@
-//! What the model says of what really happened.
+//! The model's verdict on a real run.
 
 use super::run::Run;
 use crate::cluster::real::{self, Chain, Entry, Judged};
@@ -11,18 +11,18 @@ use lab_kit::released_names::label;
 use widgets::tag;
 use widgets::tag::Tag;
 
-/// A run that was judged.
-pub struct Sentence {
+/// The result of checking a run.
+pub struct Report {
     judged: Judged,
-    /// All journals in one order, as lines.
+    /// The entries of all journals, in one order.
     merged: Vec<Entry<TwoPhase>>,
 }
 
-/// Judges a run: its journals, and what stands in its files.
+/// Checks a run's journals and log files against the model.
 ///
 /// # Errors
 /// When a line of a journal, or a file, is not what a server of this model writes.
-pub fn judge(run: &Run) -> Result<Sentence, String> {
+pub fn judge(run: &Run) -> Result<Report, String> {
     let protocol = &run.cluster.protocol;
     let read = |line: &String| {
         let foreign = || ["this line of a journal was not written by this model: ", line].concat();
@@ -35,10 +35,10 @@ pub fn judge(run: &Run) -> Result<Sentence, String> {
     };
     let logs = (0..).zip(&run.tally.files).map(chain).collect::<Result<Vec<_>, String>>()?;
     let merged = real::merge(entries.clone());
-    Ok(Sentence { judged: real::judge(&run.cluster, entries, &logs), merged })
+    Ok(Report { judged: real::judge(&run.cluster, entries, &logs), merged })
 }
 
-impl Sentence {
+impl Report {
     /// Whether all of it is a run of the model, and no law is broken.
     pub fn holds(&self) -> bool {
         self.judged.holds()
@@ -78,7 +78,7 @@ impl Sentence {
             tag!(li)
                 .child(sign("tone-lost", "✕"))
                 .child(tag!(b).text("Every step is possible in the model"))
-                .child(tag!(span, class: "why").text(self.place(cluster, refusal.step)))
+                .child(tag!(span, class: "why").text(self.describe_step(cluster, refusal.step)))
         });
         tag!(ul, class: "commit-laws").children(refused).children(rows)
     }
@@ -88,14 +88,14 @@ impl Sentence {
             (Verdict::Holds, Kind::AtRest) => ("tone-ok", "✓", "held at the end".to_owned()),
             (Verdict::Holds, _) => ("tone-ok", "✓", "held at every step".to_owned()),
             (Verdict::Seen(step), _) => {
-                ("tone-ok", "✓", ["seen: ", &self.place(cluster, *step)].concat())
+                ("tone-ok", "✓", ["seen: ", &self.describe_step(cluster, *step)].concat())
             }
             (Verdict::NotYet, _) => ("tone-soft", "○", "not seen in this run".to_owned()),
             (Verdict::Waiting(why), _) => ("tone-soft", "○", why.clone()),
             (Verdict::Broken(breach), _) => (
                 "tone-lost",
                 "✕",
-                [&breach.why, ", at ", &self.place(cluster, breach.step)].concat(),
+                [&breach.why, ", at ", &self.describe_step(cluster, breach.step)].concat(),
             ),
         };
         tag!(li)
@@ -105,8 +105,8 @@ impl Sentence {
             .child(tag!(span, class: "why").text(why))
     }
 
-    /// An entry in words: its number in the merged order, who, and what came to it.
-    fn place(&self, cluster: &TwoPhaseCommit, step: u64) -> String {
+    /// An entry in words: its number in the merged order, its node and its input.
+    fn describe_step(&self, cluster: &TwoPhaseCommit, step: u64) -> String {
         let entry =
             usize::try_from(step).ok().and_then(|step| self.merged.get(step.checked_sub(1)?));
         let Some(entry) = entry else { return String::new() };

@@ -1,28 +1,27 @@
-//! What a protocol has to show of a server: the words that its picture, and the list of what a step
-//! changed, are made of.
+//! What a protocol shows of a server, for the picture and for the list of a step's changes.
 
 use super::protocol::{Node, Protocol};
 use super::state::{Power, State};
 use kernel::{Row, Tone};
 
-/// A line of what a server knows, or of what its log holds.
+/// A line that shows part of a server's memory or log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// What it is about, in a word: a request's number. No other line of its list has it.
+    /// A short key that is unique in its list, such as a request's number.
     pub key: String,
-    /// What there is to it, in two or three words: "asks for votes".
+    /// The status, in two or three words: "asks for votes".
     pub text: String,
-    /// Its role.
+    /// The tone in which it is drawn.
     pub tone: Tone,
 }
 
 impl Line {
-    /// A line of no special role.
+    /// A line in the plain tone.
     pub fn plain(key: impl ToString, text: impl Into<String>) -> Line {
         Line { key: key.to_string(), text: text.into(), tone: Tone::Plain }
     }
 
-    /// The same line in another role.
+    /// The same line in another tone.
     #[must_use]
     pub fn in_tone(self, tone: Tone) -> Line {
         Line { tone, ..self }
@@ -34,9 +33,9 @@ impl Line {
 pub struct Resource {
     /// What it is called, in a word or two: "ramen", "rider 2".
     pub name: String,
-    /// Units that are there; `None` where nobody counts them.
+    /// The units in stock; `None` if they are not counted.
     pub left: Option<i8>,
-    /// There is never more than one of it: it is there, or it is out.
+    /// It has only one unit, which is either available or taken.
     pub is_single: bool,
     /// The requests that have it locked, by number.
     pub holders: Vec<u16>,
@@ -45,13 +44,13 @@ pub struct Resource {
 /// A server waits for another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {
-    /// For whom.
+    /// The server that it waits for.
     pub on: Node,
     /// For what, in two or three words: "vote on 12".
     pub why: String,
 }
 
-/// Every server as rows: what it knows, what its log holds, what it has, which links do not carry.
+/// The state as rows: each server's memory, log and stock, then the links that are partitioned or stalled.
 pub(super) fn outline<P: Protocol>(protocol: &P, state: &State<P>) -> Vec<Row> {
     let mut rows = Vec::new();
     for (node, server) in (0..).zip(&state.servers) {
@@ -74,8 +73,8 @@ pub(super) fn outline<P: Protocol>(protocol: &P, state: &State<P>) -> Vec<Row> {
             rows.push(Row::new(group.as_str(), key, protocol.name_record(&unwritten.record)));
         }
         let group = format!("{name}, stock");
-        for shelf in protocol.shelf(node, server) {
-            rows.push(Row::new(group.as_str(), shelf.name.clone(), shelf.say()));
+        for resource in protocol.shelf(node, server) {
+            rows.push(Row::new(group.as_str(), resource.name.clone(), resource.say()));
         }
     }
     links(protocol, state, &mut rows);
@@ -113,7 +112,7 @@ impl Resource {
 
 #[cfg(any(test, feature = "view"))]
 impl Waiting {
-    /// The servers that are waited for, each once, however many answers each owes.
+    /// The servers that are waited for, without duplicates.
     pub(crate) fn servers(waits: &[Waiting]) -> Vec<Node> {
         let mut servers = Vec::new();
         for wait in waits {

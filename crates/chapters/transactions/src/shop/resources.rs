@@ -1,4 +1,4 @@
-//! What a service has, as it is shown.
+//! A service's stock as resources for the picture.
 
 use super::{Number, Row, Service, Shop, Table};
 use crate::cluster::Resource;
@@ -10,19 +10,19 @@ impl Table {
         self.out.iter().find(|(number, _)| *number == order).map(|(_, row)| *row)
     }
 
-    /// Row by row; `holders` says which orders have a row locked.
+    /// One resource for each row. `holders` returns the orders that have a row locked.
     pub fn shelves(
         &self,
         shop: &Shop,
         service: Service,
         holders: impl Fn(Row) -> Vec<Number>,
     ) -> Vec<Resource> {
-        let shelf = |row: Row| Resource {
+        let resource = |row: Row| Resource {
             name: shop.row_name(service, row),
             left: shop.is_counted(service).then(|| self.left[usize::from(row)]),
             is_single: service == Service::Delivery,
             holders: holders(row),
         };
-        (0..shop.rows(service)).map(shelf).collect()
+        (0..shop.rows(service)).map(resource).collect()
     }
 }

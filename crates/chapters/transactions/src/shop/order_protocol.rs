@@ -5,19 +5,19 @@ use crate::cluster::{Fact, Protocol};
 
 /// A protocol that runs the shop's orders.
 pub trait OrderProtocol: Protocol<Errand = PlaceOrder> {
-    /// What customers have to tell.
+    /// The customers' fact in a protocol's fact, if it is one.
     fn served(news: &Self::News) -> Option<CustomerFact>;
-    /// Whether a message has to do with how an order ends, and not with placing it or with the work.
+    /// Whether a message belongs to the commit protocol, and not to placing the order or to the work.
     fn is_of_protocol(message: &Self::Message) -> bool;
-    /// Whether a record has to do with how an order ends, and not with what comes back after it.
+    /// Whether a record belongs to an order, and not to the restocking after it.
     fn is_of_order(record: &Self::Record) -> bool;
-    /// How often something was shown gone and was there again.
+    /// The isolation anomalies in a fact: a unit was seen as taken, and then was put back.
     fn anomalies(_: &Self::News) -> u64 {
         0
     }
 }
 
-/// What customers have to tell in a fact.
+/// The customers' fact in a cluster's fact, if it is one.
 pub fn served<P: OrderProtocol>(fact: &Fact<P>) -> Option<CustomerFact> {
     match fact {
         Fact::News(_, news) => P::served(news),
