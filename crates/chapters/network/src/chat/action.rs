@@ -60,7 +60,7 @@ impl Chat {
 }
 
 impl Action {
-    /// The text form, as a link has it.
+    /// The text form that links use.
     pub(super) fn write(self) -> String {
         let (word, number) = match self {
             Action::Say(who) => ("say", who),

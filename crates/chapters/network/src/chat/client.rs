@@ -158,7 +158,7 @@ impl Chat {
             person.member.joined(resumed, from);
         }
         if resumed != Resumed::Whole {
-            // They are told that something is missing, so no law asks for it.
+            // The client is warned of the gap, so no property requires the missing messages.
             person.since = from.seq;
             state.notes.0.history.warn(who, from.seq);
         }

@@ -1,10 +1,10 @@
-//! What the log tells about a step.
+//! The facts that a step reports.
 
 use kernel::Span;
 
 use super::state::{Name, PersonId, ServerNo};
 
-/// What the log tells about a step.
+/// The facts that a step reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fact {
     /// A person sends a message.
@@ -19,13 +19,13 @@ pub enum Fact {
     Recognised(ServerNo, Name),
     /// A server cannot know whether a resent message was stored.
     Unknown(ServerNo, Name),
-    /// The stream has newer messages than a server, whose own messages move up behind them.
+    /// The log has newer messages than a server knows, so the server must append its own messages after them.
     Overtaken(ServerNo),
     /// A message has reached a person.
     Heard {
-        /// To whom.
+        /// The receiver.
         who: PersonId,
-        /// Which.
+        /// The message.
         name: Name,
         /// Whether they have seen it before.
         is_double: bool,
@@ -42,7 +42,7 @@ pub enum Fact {
     TooSlow(PersonId),
     /// A person connects to a server.
     Connected(PersonId, ServerNo),
-    /// A person has received more than the server has, which lets them wait until it has caught up.
+    /// A client is ahead of its server, which holds the client's join request until it has caught up.
     Held(PersonId, ServerNo),
     /// A person is in the room again.
     Resumed {

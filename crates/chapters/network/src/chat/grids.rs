@@ -1,4 +1,4 @@
-//! What is published about resending, judged by search under every setting.
+//! A published claim about resending, model-checked under every setting.
 
 use super::knobs::knob;
 use super::laws::NO_DOUBLE;

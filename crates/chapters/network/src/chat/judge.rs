@@ -23,20 +23,20 @@ use std::collections::BTreeMap;
 pub struct Sentence {
     /// How many lines can have happened: all of them, or those before the refused one.
     pub lines: u64,
-    /// The first line that cannot.
+    /// The first line that cannot have happened.
     pub refused: Option<Violation>,
-    /// Every law by its name, in the order of the model, and how it stands.
+    /// Every property by its name, with its verdict, in the order of the model.
     pub laws: Vec<(&'static str, Verdict)>,
 }
 
-/// How a law stands.
+/// The verdict on one property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// It held at every line.
     Holds,
-    /// This journal cannot say, and why.
+    /// The journal does not decide it, for this reason.
     Open(&'static str),
-    /// It was broken, first here.
+    /// It was violated, first at this line.
     Broken(Violation),
 }
 
@@ -59,7 +59,7 @@ impl Sentence {
     }
 }
 
-/// How a member of the page stands after some line.
+/// The state of a member of the page after some line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MemberState {
     /// Which, by the page's number.
@@ -113,7 +113,7 @@ impl Checker {
         self.refused.is_none()
     }
 
-    /// How the members stand now.
+    /// The current state of each member.
     pub fn standings(&self) -> impl Iterator<Item = MemberState> {
         self.seats.iter().map(|(member, seat)| MemberState {
             member: *member,
@@ -254,7 +254,7 @@ impl Checker {
         self.breaks_at(line, laws::NO_GAP, member, why);
     }
 
-    /// A member was told which message is at a position.
+    /// Records which message a member found at a position, and checks it against what is known of that position.
     fn stand(&mut self, member: u8, at: Position, who: Id, is_promised: bool) {
         let place = self.stream.entry(at.seq).or_insert(Place { id: at.id, who, is_promised });
         let is_same = (place.id, place.who) == (at.id, who);

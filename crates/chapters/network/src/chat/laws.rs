@@ -23,7 +23,7 @@ pub const ALL_HEARD: &str = "In the end everyone has seen every stored message";
 /// Only in the model: a journal is about one room.
 pub const WITHIN: &str = "Nobody sees a message from another room";
 
-/// Those of a room, in the order of the page.
+/// The properties of one room, in the order in which the page lists them.
 pub const PROMISES: [&str; 5] = [SAME_ORDER, NO_DOUBLE, NO_LOSS, NO_GAP, ALL_HEARD];
 
 pub(super) const RECOGNISED: &str = "A server recognises a duplicate";

@@ -29,19 +29,19 @@ pub const PARTS: Budget = Budget(Budget::FIRST + 3);
 /// How many readers may become slow in a search.
 pub const SLOWED: Budget = Budget(Budget::FIRST + 4);
 
-/// How long a message is on its way.
+/// The random stream for latencies.
 pub(super) const WIRE: u8 = 0;
-/// When the next message is sent, and whether.
+/// The random stream for whether and when the next message is sent.
 const NEXT: u8 = 1;
-/// Who sends it.
+/// The random stream for the author of the next message.
 const WHO: u8 = 2;
-/// To which server a person connects.
+/// The random stream for the server that a client connects to.
 pub(super) const WHERE: u8 = 3;
-/// How long a person waits before they reconnect.
+/// The random stream for the delay before a reconnect.
 pub(super) const PATIENCE: u8 = 4;
-/// Whether a batch on its way to the store got there.
+/// The random stream for whether a batch in flight reaches the store despite a crash or a partition.
 pub(super) const LANDS: u8 = 5;
-/// Whether a message on a broken connection reaches the server all the same.
+/// The random stream for whether a message on a broken connection still reaches the server.
 pub(super) const COMES_LATE: u8 = 6;
 
 /// The parameters.
@@ -110,7 +110,7 @@ impl Chat {
         Space { frames: self.outbox, bytes: u32::MAX }
     }
 
-    /// A server that has just read the streams.
+    /// A server that has just started and read the logs.
     pub(super) fn open(&self, logs: &[Log]) -> Server {
         let host = |log: &Log| {
             let mut room = Room::new(Retention { entries: self.hold, bytes: u32::MAX }, log.floor);

@@ -19,9 +19,9 @@ use ids::written::Id;
 
 /// At most so many of the latest actions are repeated; an address has no room for many more.
 const DEEDS: usize = 100;
-/// At most so many people are on the stage: those of the page first, then others who send messages.
+/// The most people that a replay has: first the page's members, then others who send messages.
 const PEOPLE: usize = 4;
-/// An action that follows another closely comes so much later.
+/// The delay of an action that follows another closely.
 const SOON: Span = Span::millis(100);
 /// The room comes to rest within fewer steps, whatever was done before.
 const STEPS: u64 = 10_000;
@@ -48,7 +48,8 @@ pub fn address(journal: &Journal) -> Option<String> {
         run.advance(if *is_settled { Time::END } else { soon }, STEPS);
         let deed = Deed::Say(action.write().into());
         if run.take(deed.clone()).is_err() {
-            // They still have too many messages waiting, or are not back yet. At rest they can.
+            // The person has too many pending messages, or has not reconnected yet. The action is possible once the run
+            // has settled.
             run.advance(Time::END, STEPS);
             run.take(deed).ok()?;
         }

@@ -10,9 +10,9 @@ use super::room::{Entry, LearnOutcome, Position, Resumed, Submission, SubmitOutc
 use super::state::{Batch, Name, PersonId, RoomNo, ServerNo, Stage, State, Text, name};
 use ids::written::Id;
 
-/// How many messages are on the wire to a reader before the next waits in the outbox.
+/// How many messages may be in flight to a client. Further messages wait in its send queue.
 const WINDOW: u8 = 3;
-/// How long a slow reader takes for each.
+/// How long a slow reader takes for each message.
 const SLOWLY: Span = Span::millis(2_500);
 
 impl Chat {
@@ -133,7 +133,7 @@ impl Chat {
         cx.after(wait, Event::Append(number, room, count));
     }
 
-    /// How long the store, or the way to it and back, takes.
+    /// The time of a disk write, or the one-way latency to the shared log.
     fn stores(&self, cx: &mut Cx<'_, Chat>) -> Wait {
         let least = self.storing;
         cx.delay(Draw::next(WIRE), Delay::Between(least, Span::micros(least.as_micros() * 3 / 2)))
@@ -313,7 +313,7 @@ impl Chat {
         guests.into_iter().for_each(|who| self.cut(state, who, cx));
     }
 
-    /// Whatever is between a server and the store is lost, unless it was a batch that got there.
+    /// Drops the messages between a server and the store. A batch in flight may still be appended.
     fn lose_store(&self, state: &mut State, number: ServerNo, cx: &mut Cx<'_, Chat>) {
         for room in state.room_numbers() {
             let had_batch = cx.cancel_where(|event| match event {

@@ -23,7 +23,7 @@ pub const VIEW: usize = 12;
 /// For how many messages the time of sending is remembered.
 const UNDER_WAY: usize = 64;
 
-/// The contents of a message: it stands for a text. Resent, it is the same word under any number.
+/// Stands for the text of a message. A resend has the same value, whatever its message id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Text {
     /// Which of its author's messages it is, from one.
@@ -46,10 +46,10 @@ pub fn name(entry: &Entry<Text>) -> Name {
     (entry.who as PersonId, entry.said.nth)
 }
 
-/// Everything but what is on its way.
+/// The state without the messages in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// The people; those of one room are neighbours.
+    /// The people. Those of one room have adjacent indices.
     pub people: Vec<Person>,
     /// One server, or two.
     pub servers: Vec<Server>,
@@ -75,7 +75,7 @@ pub struct Person {
     pub said: u32,
     /// The latest messages that they see, in the order in which they came.
     pub seen: VecDeque<Seen>,
-    /// They have a right to every message after this number in the stream.
+    /// They must receive every message after this offset.
     pub since: u64,
     /// Their connection.
     pub link: Option<Link>,
@@ -156,7 +156,7 @@ pub struct Log {
     pub entries: VecDeque<Entry<Text>>,
 }
 
-/// Instants and old messages, which no rule uses.
+/// Send times and old messages. Only figures and properties read them.
 #[derive(Clone, Debug, Default)]
 pub struct Notes {
     said: VecDeque<(Name, Time)>,
@@ -286,8 +286,7 @@ impl State {
         self.servers.iter().any(|server| server.waiting().any(|waiting| waiting == wanted))
     }
 
-    /// The first message up to a number in their stream that a person has a right to and has not
-    /// received.
+    /// The first message up to an offset that a person should have received and has not.
     pub fn lacks(&self, who: PersonId, upto: u64) -> Option<Name> {
         self.unchecked(who, upto).find(|name| !self.has_received(who, *name))
     }

@@ -54,7 +54,7 @@ pub fn host(address: &str) -> &str {
     }
 }
 
-/// Whether a host is the machine that asks.
+/// Whether a host is a loopback address or name.
 pub fn is_loopback(host: &str) -> bool {
     let is_v4 = host.starts_with("127.") && host.split('.').all(|part| part.parse::<u8>().is_ok());
     is_v4 || host == "[::1]" || host == "localhost" || host.ends_with(".localhost")
@@ -115,7 +115,7 @@ pub struct PageOrigin {
     pub host: String,
     /// Whether it came over HTTPS.
     pub is_secure: bool,
-    /// The address of a WebSocket beside it, up to the last slash.
+    /// The WebSocket address of the page's own folder, up to the last slash.
     pub beside: String,
     /// Its address, without the part behind `#`.
     pub page: String,

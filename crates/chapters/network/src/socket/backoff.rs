@@ -19,7 +19,7 @@ impl Backoff {
         self.first_ms.saturating_mul(doubled).min(self.most_ms)
     }
 
-    /// The wait after so many failures in a row, in milliseconds; `luck` is from zero to one.
+    /// The wait after so many failures in a row, in milliseconds. `jitter` is a random number from zero to one.
     pub fn wait_ms(self, failures: u32, luck: f64) -> u32 {
         (f64::from(self.longest_ms(failures)) * luck.clamp(0.0, 1.0)) as u32
     }

@@ -31,7 +31,7 @@ pub fn notice(address: &str, home: &PageOrigin) -> Option<Tag> {
     Some(tag!(div, class: "notice passage", role: "note").child(text))
 }
 
-/// What the browser asks before a page of the internet may call this machine.
+/// Explains the permission that the browser requires before a page from the internet may connect to this machine.
 fn permission(address: &str, home: &PageOrigin) -> Option<Tag> {
     if !is_loopback(host(address)) || is_loopback(&home.host) {
         return None;

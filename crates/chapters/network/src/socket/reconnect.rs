@@ -4,14 +4,14 @@ use super::Backoff;
 use gloo::timers::callback::Timeout;
 use lab_kit::web::browser::random_fraction;
 
-/// When a connection that lasted for so long ends, that is no failure, in milliseconds. One that is
-/// accepted and closed at once is a failure, or the page would reconnect without a pause.
+/// A connection that lasts this many milliseconds resets the backoff. One that is accepted and closed at once does not,
+/// or the page would reconnect without a pause.
 const GOOD_MS: f64 = 5_000.0;
 
 /// The state of a connection.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum ConnectionState {
-    /// Nobody wants one.
+    /// There is no connection, and no attempt is planned.
     Off,
     /// It is being opened.
     Calling,
@@ -87,7 +87,7 @@ impl<C> Reconnector<C> {
         self._again = Some(Timeout::new(wait_ms, again));
     }
 
-    /// Nobody wants a connection any more.
+    /// Closes the connection, and stops reconnecting.
     pub fn give_up(&mut self) {
         self.hang_up();
         self.failures = 0;

@@ -182,7 +182,7 @@ impl WebSocket {
         let heard = exchange.down.heard;
         let from = match way {
             _ if self.heads.resumes => heard,
-            // The server takes what it has sent for received.
+            // The server assumes that everything it has sent was received.
             Transport::Polling => exchange.down.sent,
             // A page that connects receives what is sent from now on.
             _ => news,
@@ -293,7 +293,7 @@ impl WebSocket {
                 end(state, (way, party), (number, true), now);
             }
         });
-        // A law reads this count, so a search needs it too.
+        // A property reads this count, so model checking needs it too.
         state.past.0.ways[way.place()].score.missed[party as usize] += u64::from(last + 1 - first);
         cx.tell(Fact::Missed(way, party, first, last));
         *heard(&mut state.ways[way.place()], party) = last;
@@ -319,7 +319,7 @@ impl WebSocket {
         cx.after(self.latency, Event::Arrive(way, channel, message));
     }
 
-    /// Notes who may send.
+    /// Records who may send.
     fn turn(&self, state: &mut State, way: Transport, cx: &mut Cx<'_, WebSocket>) {
         let exchange = state.of(way);
         let (page, server) = (exchange.may_page_speak(way), exchange.may_server_speak());

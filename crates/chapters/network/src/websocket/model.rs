@@ -25,7 +25,7 @@ pub struct WebSocket {
     pub only: Option<Transport>,
     /// The mean time from one text of the server to the next.
     pub news_every: Span,
-    /// The same of the page.
+    /// The mean time from one text of the page to the next.
     pub words_every: Span,
     /// How often the polling page asks.
     pub poll_every: Span,
@@ -58,7 +58,7 @@ pub enum Link {
     Answered,
 }
 
-/// What one party sends, by the numbers of its texts.
+/// The progress of one party's texts, by their sequence numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
 pub struct Talk {
     /// The last that was sent.
@@ -84,14 +84,14 @@ pub struct Exchange {
     pub has_begun: bool,
 }
 
-/// The world.
+/// The state without the messages in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     /// How many texts the server has had to send.
     pub news: u32,
     /// How many the page has.
     pub words: u32,
-    /// The transports, in the order of [`Transport::ALL`]. One that is not shown rests.
+    /// The transports, in the order of [`Transport::ALL`]. One that is not shown stays idle.
     pub ways: [Exchange; 4],
     /// What the run remembers.
     pub past: Aside<History>,
@@ -158,7 +158,7 @@ pub enum Action {
     Cut,
 }
 
-/// What the log tells.
+/// The facts that a step reports.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
     /// A party has its nth text to send.

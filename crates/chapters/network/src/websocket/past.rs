@@ -6,11 +6,11 @@ use super::wire::{Channel, Message};
 use kernel::{Span, Time};
 use std::collections::VecDeque;
 
-/// So many instants at which a text was ready are kept.
+/// For how many texts of a party the time at which they were ready is kept.
 const SAID: usize = 256;
-/// So many messages of a transport.
+/// How many messages of a transport are kept.
 const FLIGHTS: usize = 120;
-/// So many texts of each party that a transport has delivered, or lost.
+/// How many delivered or lost texts of each party are kept for a transport.
 const ENDED: usize = 48;
 
 /// What a run remembers.
@@ -60,12 +60,12 @@ impl Cost {
     }
 }
 
-/// A message on its way, or that was.
+/// A message that is or was in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InFlight {
     /// The connection.
     pub channel: Channel,
-    /// What.
+    /// The message.
     pub message: Message,
     /// When it was sent.
     pub sent: Time,

@@ -27,9 +27,9 @@ pub enum Channel {
 /// A message. Texts are named by their numbers, from the first to the last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// TCP: may I?
+    /// TCP: the client opens a connection.
     Syn,
-    /// TCP: you may.
+    /// TCP: the server accepts the connection.
     SynAck,
     /// The page asks for what is new since a number.
     Ask(u32),
@@ -42,7 +42,7 @@ pub enum Message {
     Push(u32),
     /// Texts of the page.
     Say(u32, u32),
-    /// The server has them.
+    /// The server acknowledges the page's texts.
     Taken,
 }
 
@@ -76,7 +76,7 @@ impl HeaderOptions {
     /// How many bytes of overhead a message has.
     pub fn overhead(self, way: Transport, message: Message) -> u64 {
         let mut count = Count(0);
-        // A count takes everything.
+        // Writing to a counter cannot fail.
         let _ = self.write(way, message, &mut count);
         count.0 + self.frames(way, message) + ends(way, message)
     }
@@ -205,7 +205,7 @@ impl HeaderOptions {
 const DATE: &str = "Date: Fri, 18 Dec 2026 12:00:00 GMT\r\n";
 /// What comes before the text of an event.
 const DATA: &str = "data: ";
-/// How a cookie begins, and letters with which it goes on.
+/// The cookie's name, and the characters that fill its value.
 const COOKIE: &str = "session=";
 const CRUMBS: &str = "5f3a9c0be7d24816a1f07b6c8e92d4530c7be18fa4629d03b75e81c2";
 
@@ -219,7 +219,7 @@ fn length(first: u32, last: u32) -> u64 {
     count(first, last) * (TEXT + 1)
 }
 
-/// What comes after texts.
+/// The bytes of the delimiters after a message's texts.
 fn ends(way: Transport, message: Message) -> u64 {
     match (way, message) {
         (Transport::Socket, _) => 0,

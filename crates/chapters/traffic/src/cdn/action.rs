@@ -1,4 +1,4 @@
-//! What a person does.
+//! The user's actions.
 
 use std::cell::RefCell;
 
@@ -11,22 +11,22 @@ use super::message::{End, Event, Request, SiteNo, UserId, Waiter, Wave, WaveKind
 use super::model::{ASKS, CRASHES, Cdn, PURGES, TROUBLES, VERSIONS, WAVES};
 use super::state::{Health, State};
 
-/// What a person does.
+/// The user's actions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Action {
     /// A user asks for something.
     Ask(UserId, Object),
     /// The origin gets a new version of something.
     Publish(Object),
-    /// All caches are told to give something up.
+    /// All caches are told to remove an object.
     Purge(Object),
     /// Many requests come at once.
     Send(WaveKind),
-    /// The origin does not answer any more.
+    /// The origin goes down.
     Down,
-    /// The origin takes long.
+    /// The origin becomes slow.
     Slow,
-    /// The origin is as it should be.
+    /// The origin recovers.
     Mend,
     /// An edge or the shield goes down, and requests to it go to the next one.
     Kill(SiteNo),
@@ -42,14 +42,13 @@ pub enum Action {
     Free(SiteNo),
 }
 
-/// Who can be made to ask by hand: Ada in Europe, who speaks English, and Raj in Asia, who speaks
-/// French.
+/// The users whose requests can be sent by hand: Ada in Europe, who speaks English, and Raj in Asia, who speaks French.
 pub const HANDS: [UserId; 2] = [0, 3];
-/// What they can be made to ask for: a picture, a page, an account.
+/// The objects that they can request: a picture, a page and an account.
 const OBJECTS: [Object; 3] = [0, 1, 11];
-/// A scan goes through so many objects that nobody else asks for.
+/// How many objects a scan reads. No other client requests them.
 pub const SCANNED: Object = 60;
-/// How many come when everybody wants the same.
+/// How many requests a flash crowd sends.
 const CROWD: u16 = 90;
 
 impl Cdn {
@@ -83,10 +82,9 @@ impl Cdn {
         }
     }
 
-    /// Everything that can be done now, in a fixed order; what is published and purged by it is the
-    /// first object alone.
+    /// The enabled actions, in a fixed order. Only the first object is offered for publishing and purging.
     pub(super) fn menu(&self, state: &State, out: &mut Vec<Action>) {
-        // Where there is one edge and one picture, Raj gets what Ada does.
+        // With at most one edge and only one picture, Raj gets the same responses as Ada, so he is left out.
         let is_alike = self.edges < 2 && self.catalogue.count() < 2;
         let hands = HANDS.iter().take(if is_alike { 1 } else { HANDS.len() });
         let asks = hands.flat_map(|who| OBJECTS.map(|object| Action::Ask(*who, object)));
@@ -95,13 +93,13 @@ impl Cdn {
             [Action::Publish(0), Action::Purge(0), Action::Down, Action::Slow, Action::Mend];
         let of_sites =
             [Action::Kill, Action::Revive, Action::Stop, Action::Start, Action::Clog, Action::Free];
-        // The shield may be one more than there are regions.
+        // The range is inclusive, because the shield's index follows those of the edges.
         let of_sites = of_sites.iter().flat_map(|deed| (0..=REGIONS.len() as SiteNo).map(deed));
         let all = asks.chain(waves).chain(of_all).chain(of_sites);
         out.extend(all.filter(|action| self.can(state, *action)));
     }
 
-    /// Does it.
+    /// Applies an action.
     pub(super) fn act(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Cdn>) {
         match action {
             Action::Ask(who, object) => self.visit(state, who, object, cx),
@@ -176,14 +174,15 @@ impl Cdn {
                 let fetches = std::mem::take(&mut other.fetches).into_iter();
                 waiting.extend(fetches.flat_map(|fetch| fetch.guests));
             }
-            // Nobody is there any more to hear what was asked for.
+            // The crashed site cannot receive the responses to its requests.
             for fetch in &mut other.fetches {
                 fetch.guests.retain(|guest| guest.from != here);
             }
         }
         state.queue.retain(|guest| guest.from != here);
         cx.tell(Fact::Killed(site));
-        // The order in which bookings lie in the agenda is no part of a state.
+        // The order of events in the agenda is not part of the state, so the requests are sorted before they are
+        // resent.
         let rank = |guest: &Waiter| {
             let Request { who, object, .. } = guest.request;
             let from = if let End::Site(site) = guest.from { site } else { 0 };
@@ -195,11 +194,11 @@ impl Cdn {
         self.forget_in_purges(state, site, cx);
     }
 
-    /// The first of many requests.
+    /// A wave before its first request.
     fn wave(&self, kind: WaveKind) -> Wave {
         let count = self.catalogue.count();
         let (next, left) = match kind {
-            // A picture that hardly anybody knew.
+            // The crowd requests the least popular picture.
             WaveKind::Crowd => {
                 let mut pictures = (0..count).filter(|object| Kind::of(*object) == Kind::Picture);
                 (pictures.next_back().unwrap_or(0), CROWD)
@@ -210,7 +209,7 @@ impl Cdn {
         Wave { kind, next, left }
     }
 
-    /// The next request behind one of many; `None` behind the last.
+    /// The wave after one more request; `None` after its last request.
     pub(super) fn next(&self, wave: Wave) -> Option<Wave> {
         let left = wave.left.checked_sub(1).filter(|left| *left > 0)?;
         let step = u16::from(wave.kind != WaveKind::Crowd);
@@ -219,7 +218,7 @@ impl Cdn {
 }
 
 impl Action {
-    /// What a search pays for it; what mends is free.
+    /// The budget that model checking spends on this action. Repairs are free.
     pub(super) fn price(self) -> Option<Budget> {
         match self {
             Action::Ask(..) => Some(ASKS),
@@ -232,7 +231,7 @@ impl Action {
         }
     }
 
-    /// As a link has it.
+    /// The text form that links use.
     pub(super) fn write(self) -> String {
         let one = |word: &str, number: u16| [word, " ", &(number + 1).to_string()].concat();
         match self {
@@ -256,7 +255,7 @@ impl Action {
         }
     }
 
-    /// Reads what [`Action::write`] wrote; whether it can be done is another question.
+    /// Parses the text of [`Action::write`]. It does not check that the action is enabled.
     pub(super) fn read(text: &str) -> Option<Action> {
         let mut words = text.split(' ');
         let word = words.next()?;

@@ -1,4 +1,4 @@
-//! What a cache does with a request, and with what comes back: the same at an edge and at the shield.
+//! How a cache handles requests and responses. Edges and the shield follow the same rules.
 
 use kernel::Cx;
 
@@ -11,7 +11,7 @@ use super::policy::Reuse;
 use super::shelf::Shelf;
 use super::state::{Fetch, Site, State};
 
-/// How many fetches a site has at once, at most: a slot each.
+/// The maximum number of concurrent fetches of a site. Each takes one slot.
 const SLOTS: u8 = u8::MAX;
 
 impl Cdn {
@@ -21,7 +21,7 @@ impl Cdn {
         site.machines[machine].as_mut()
     }
 
-    /// What a site holds for a request.
+    /// The stored response that matches a request.
     fn found(&self, site: &mut Site, object: Object, who: UserId) -> Option<Stored> {
         let shelf = self.shelf(site, object)?;
         shelf.of(object).find(|stored| self.is_for(stored, who)).copied()
@@ -58,7 +58,7 @@ impl Cdn {
         }
     }
 
-    /// Asks the next one on the way to the origin, or waits with those who have asked already.
+    /// Sends a request upstream, or coalesces it with a fetch that is already in flight.
     fn fetch(
         &self,
         state: &mut State,
@@ -75,7 +75,7 @@ impl Cdn {
         let fetches = &mut state.site_mut(site).fetches;
         let mut others = fetches.iter_mut().filter(|fetch| fetch.takes(object, is_shared));
         match (others.next(), ask) {
-            // What is being asked for anyway need not be asked for by the cache itself.
+            // A background refresh is not needed while a fetch for the object is in flight.
             (Some(_), FetchReason::Itself(..)) if self.mistake != Mistake::RefreshRepeated => {
                 return;
             }
@@ -107,7 +107,7 @@ impl Cdn {
         self.ask(state, me, cx);
     }
 
-    /// An answer reaches the site that had asked.
+    /// A response reaches the site that sent the request.
     pub(super) fn told(
         &self,
         state: &mut State,
@@ -163,8 +163,7 @@ impl Cdn {
     ) {
         let object = stored.copy.object;
         let Some(shelf) = self.shelf(state.site_mut(site), object) else { return };
-        // What was confirmed is used, and takes no further room; where it has gone meanwhile, its body is
-        // there no more.
+        // A 304 counts as a use and needs no more space. If the copy was evicted meanwhile, there is no body to store.
         if how == CacheOutcome::Revalidated {
             shelf.touch(&stored);
             shelf.confirm(stored);
@@ -176,7 +175,7 @@ impl Cdn {
         }
     }
 
-    /// The origin does not answer: what is stored may do.
+    /// A fetch has failed. Each waiter gets a stale copy if `stale-if-error` allows that, or else an error.
     fn failed(&self, state: &mut State, site: SiteNo, fetch: Fetch, cx: &mut Cx<'_, Cdn>) {
         let now = cx.now();
         for guest in fetch.guests {
@@ -216,7 +215,7 @@ impl Cdn {
         self.send(state, End::Site(site), guest, reply, cx);
     }
 
-    /// A site gives an object up, and what it has asked for since before is overtaken.
+    /// A site removes an object, and marks its fetches in flight for that object as overtaken by the purge.
     pub(super) fn purge_at(&self, state: &mut State, site: SiteNo, object: Object) {
         let site = state.site_mut(site);
         for shelf in site.machines.iter_mut().flatten() {
@@ -228,11 +227,11 @@ impl Cdn {
     }
 }
 
-/// Why a site asks.
+/// Why a site sends a request upstream.
 #[derive(Clone, Copy)]
 enum FetchReason {
-    /// For a user who waits.
+    /// A client waits for the response.
     For(Waiter),
-    /// To have ready what is stale.
+    /// The site refreshes a stale copy in the background.
     Itself(Object, UserId),
 }

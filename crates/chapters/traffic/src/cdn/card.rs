@@ -144,8 +144,8 @@ impl Lab for Cdn {
         words::summary(self, state)
     }
 
-    /// Much flows at once here: a way across an ocean takes a second. Where lifetimes are what matters,
-    /// seconds have to pass.
+    /// Many messages are in flight at once, so the run is slowed until crossing an ocean takes about a second. The
+    /// mistake about TTLs runs faster, because whole seconds must pass before it shows.
     fn speed(&self) -> Option<f64> {
         Some(if self.mistake == Mistake::LifetimeFromArrival { 0.5 } else { 0.1 })
     }

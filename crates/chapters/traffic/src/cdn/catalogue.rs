@@ -1,4 +1,4 @@
-//! What there is to ask for: objects by popularity, with their sizes.
+//! The objects that users can request, with their popularity and sizes.
 
 use std::rc::Rc;
 
@@ -10,14 +10,14 @@ use placements::hash::mix;
 /// An object, by its rank: 0 is asked for most often.
 pub type Object = u16;
 
-/// How an object's answers differ from one person to the next.
+/// How the response for an object differs between users.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// The same for everybody.
     Picture,
     /// In the reader's language: `Vary: Accept-Language`.
     Page,
-    /// The reader's own; the request says who that is: `Authorization`, or a cookie.
+    /// Private to the user, whom the request identifies by `Authorization` or by a cookie.
     Account,
 }
 
@@ -41,10 +41,10 @@ impl Kind {
     }
 }
 
-/// The size of an object in kilobytes: pictures have 32 to 1,023, and what is written 16 to 127.
+/// The size of an object in kilobytes: 32 to 1,023 for pictures, and 16 to 127 for pages and accounts.
 pub fn kilobytes(object: Object) -> u32 {
     let (least, doublings) = if Kind::of(object) == Kind::Picture { (32, 5) } else { (16, 3) };
-    // Neighbours differ, so that there is something of every size among the few that many ask for.
+    // Objects of adjacent ranks get different size classes, so that the popular objects have all sizes.
     let least = least << ((2 * u32::from(object) + 1) % doublings);
     least + (mix(u64::from(object) + 1) % u64::from(least)) as u32
 }
@@ -52,9 +52,9 @@ pub fn kilobytes(object: Object) -> u32 {
 /// How accounts are requested, and what caches do wrong with those that are never fresh.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Accounts {
-    /// Whether a cookie names the reader. The answer then has an entity tag and no lifetime.
+    /// Whether a cookie identifies the user. The response then has an entity tag and no TTL.
     pub use_cookies: bool,
-    /// The mistake of giving such an answer to all requests that waited for it.
+    /// The mistake of giving such a response to all requests that waited for it.
     pub leak_to_waiters: bool,
     /// The mistake of serving it while the origin is down.
     pub leak_on_failure: bool,
@@ -63,16 +63,16 @@ pub(super) struct Accounts {
 /// The popularity of objects by Zipf's law: the one of rank r is asked for in proportion to 1 / rˢ.
 #[derive(Clone, Debug)]
 pub struct Catalogue {
-    /// How often the objects before each rank are asked for, together; one more than there are objects.
+    /// The cumulative weights of the objects before each rank. There is one more entry than there are objects.
     sums: Rc<[u32]>,
     pub(super) accounts: Accounts,
 }
 
-/// What the most popular object weighs.
+/// The weight of the most popular object.
 const HEAVIEST: f64 = 1e6;
 
 impl Catalogue {
-    /// So many objects, and Zipf's exponent in quarters.
+    /// A catalogue of `objects` objects. Zipf's exponent is `quarters` / 4.
     pub fn new(objects: Object, quarters: u32) -> Catalogue {
         let weight = |object: Object| {
             // Quarter powers are square roots, which are the same on every machine.
@@ -98,15 +98,14 @@ impl Catalogue {
         f64::from(self.sums[at + 1] - self.sums[at]) / f64::from(self.sums[self.sums.len() - 1])
     }
 
-    /// What a user asks for. A search has one answer for each object, since the choice is made by
-    /// halves.
+    /// Draws an object by popularity. The draw is a binary search, so model checking has one branch for each object.
     pub(super) fn choose(&self, stream: u8, cx: &mut Cx<'_, Cdn>) -> Object {
         let at = halve(&self.sums, stream, cx);
         at as Object
     }
 }
 
-/// The place among running sums that chance falls on, found by halving.
+/// Draws an index from cumulative weights by binary search, with one random choice at each level.
 pub(super) fn halve(sums: &[u32], stream: u8, cx: &mut Cx<'_, Cdn>) -> usize {
     let (mut low, mut high) = (0, sums.len() - 1);
     while high - low > 1 {

@@ -1,41 +1,41 @@
-//! What there is to tell about a step.
+//! The facts that a step reports.
 
 use kernel::Span;
 
 use super::catalogue::Object;
 use super::message::{CacheOutcome, SiteNo, UserId, Version, WaveKind};
 
-/// What there is to tell about a step.
+/// The facts that a step reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fact {
-    /// An answer has come to a user.
+    /// A user has received a response.
     Got(Delivery),
-    /// A user was told that the origin does not answer.
+    /// A user's request has failed, because the origin did not respond.
     Failed(UserId, Object),
-    /// A cache asks for an object.
+    /// A cache requests an object upstream.
     Fetched {
         /// Which cache.
         site: SiteNo,
-        /// What for.
+        /// The object.
         object: Object,
     },
-    /// A request waits for the answer that another user has asked for.
+    /// A request is coalesced with a fetch that is already in flight.
     Joined(SiteNo, Object),
-    /// A cache answers at once for the first time; not told in a search.
+    /// A cache has its first hit. Model checking does not report this.
     Warm(SiteNo),
-    /// The origin was asked, and sends so many kilobytes.
+    /// The origin sends a response with a body of this many kilobytes.
     Loaded(Object, u32),
-    /// The origin was asked, and does not answer.
+    /// The origin does not respond to a request.
     Unanswered(Object),
-    /// So many answers had to make room for another.
+    /// This many stored responses were evicted to make room for another.
     Evicted(SiteNo, u32),
     /// There is a new version at the origin.
     Published(Object, Version),
     /// A purge has begun.
     PurgeBegan(Object),
-    /// Every cache has answered a purge.
+    /// Every cache has acknowledged a purge.
     PurgeDone(Object),
-    /// Many requests begin.
+    /// A wave of requests begins.
     Began(WaveKind),
     /// An edge is down.
     Killed(SiteNo),
@@ -47,18 +47,18 @@ pub enum Fact {
     Started(SiteNo),
     /// A region's links to the rest of the world are slow, or fast again.
     Clogged(u8, bool),
-    /// The origin is slow, or down.
+    /// The origin is down (`true`) or slow (`false`).
     OriginFails(bool),
-    /// The origin is as it should be.
+    /// The origin has recovered.
     OriginMended,
 }
 
-/// An answer that has come to a user.
+/// A response that a user has received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Delivery {
-    /// To whom.
+    /// The user.
     pub who: UserId,
-    /// What.
+    /// The object.
     pub object: Object,
     /// How their nearest cache answered.
     pub how: CacheOutcome,
@@ -66,11 +66,11 @@ pub struct Delivery {
     pub version: Version,
     /// The oldest version that a purge lets them see.
     pub floor: Version,
-    /// For whom it was made.
+    /// The user for whom the origin generated it.
     pub made_for: UserId,
     /// Whether it was older than its policy allows.
     pub is_old: bool,
-    /// How long it took; zero in a search.
+    /// The latency; zero in model checking.
     pub took: Span,
     /// For how long there had been a newer version; zero in a search.
     pub behind: Span,

@@ -46,10 +46,10 @@ pub(super) const FORMULAS: &[Formula] = &[
     },
 ];
 
-/// An answer that an edge can keep.
+/// A response that an edge can cache, with its request rate.
 #[derive(Clone, Copy)]
 struct Asked {
-    /// How often it is asked for, in a second.
+    /// Requests a second.
     rate: f64,
     /// In kilobytes.
     size: f64,
@@ -59,7 +59,7 @@ struct Asked {
     lifetime: f64,
 }
 
-/// What an edge is asked for.
+/// The cacheable responses that users request from an edge.
 fn asked(model: &Cdn, edge: Region) -> Vec<Asked> {
     let regions = (0..REGIONS.len() as Region).filter(|region| {
         let nearest = (0..model.edges).min_by_key(|edge| between(*region, *edge));
@@ -75,7 +75,7 @@ fn asked(model: &Cdn, edge: Region) -> Vec<Asked> {
         let one = Asked { rate, size: size.into(), fetch, lifetime };
         match Kind::of(object) {
             Kind::Picture => asked.push(one),
-            // One for each language, which as many people speak.
+            // There is one variant for each language, and both are equally popular.
             Kind::Page => asked.extend([Asked { rate: rate / 2.0, ..one }; 2]),
             Kind::Account => {}
         }
@@ -83,7 +83,7 @@ fn asked(model: &Cdn, edge: Region) -> Vec<Asked> {
     asked
 }
 
-/// The model, where a formula can know of all that it does.
+/// The model, if its parameters meet the assumptions that all formulas share.
 fn plain(knobs: &[i64]) -> Result<Cdn, Cow<'static, str>> {
     let model = Cdn::of(knobs)?;
     let hindrance = [
@@ -109,7 +109,7 @@ fn plain(knobs: &[i64]) -> Result<Cdn, Cow<'static, str>> {
     }
 }
 
-/// Of a hundred requests, how many hit: `hit` says it of an edge and an answer.
+/// The overall hit ratio in per cent. `hit` gives the hit probability of one response at one edge.
 fn percent(model: &Cdn, hit: impl Fn(Region, Asked) -> f64) -> f64 {
     let all = (0..model.edges)
         .flat_map(|edge| asked(model, edge).into_iter().map(move |one| (edge, one)));
@@ -128,7 +128,7 @@ fn che(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
         return Err("It holds only where an edge has one machine.".into());
     }
     let room = f64::from(model.room.kilobytes);
-    // What is larger than the room is never kept.
+    // An object that is larger than the capacity is never stored.
     let held =
         |one: Asked, time| if one.size > room { 0.0 } else { held(one.rate, one.fetch, time) };
     let mut times = Vec::new();
@@ -150,8 +150,8 @@ fn renewals(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     if all > f64::from(model.room.kilobytes) {
         return Err("Not all objects fit in an edge. Raise “capacity per machine”.".into());
     }
-    // The first request after a lifetime asks whether the answer still holds. It begins the next lifetime,
-    // and those who come before it is confirmed wait.
+    // The first request after a TTL has ended revalidates the copy and begins the next TTL. Requests that come before
+    // the 304 wait for it, and are not hits.
     let hit = |edge, one: Asked| {
         let confirmed = model::fetch(edge, 0).as_secs_f64();
         one.rate * (one.lifetime - confirmed) / (1.0 + one.rate * one.lifetime)

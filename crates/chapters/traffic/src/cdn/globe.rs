@@ -2,7 +2,7 @@
 
 use kernel::Span;
 
-/// A part of the world, by its place in [`REGIONS`].
+/// A region, by its index in [`REGIONS`].
 pub type Region = u8;
 
 /// A part of the world, with the city where its edge stands.
@@ -14,7 +14,7 @@ pub struct Place {
     pub city: &'static str,
     /// Longitude and latitude of the city, in degrees.
     pub at: (f64, f64),
-    /// Of a hundred requests, so many come from here.
+    /// The region's share of all requests, in per cent.
     pub share: u32,
 }
 
@@ -28,7 +28,7 @@ pub const REGIONS: [Place; 6] = [
     Place { name: "Africa", city: "Johannesburg", at: (28.0, -26.2), share: 10 },
 ];
 
-/// Where the origin stands, and the shield before it: Virginia.
+/// The location of the origin and the shield: Virginia.
 pub const HOME: (f64, f64) = (-77.5, 39.0);
 
 /// Great-circle distances in kilometres between the cities of [`REGIONS`], and in the last column from
@@ -52,12 +52,12 @@ pub const LAST_MILE: Span = Span::millis(12);
 /// From the shield to the origin, which stand in one building.
 pub const NEXT_DOOR: Span = Span::millis(1);
 
-/// One way between the cities of two regions.
+/// The one-way latency between the cities of two regions.
 pub fn between(one: Region, other: Region) -> Span {
     Span::micros(KILOMETRES[usize::from(one)][usize::from(other)] * US_PER_KM)
 }
 
-/// One way between a region's city and the origin.
+/// The one-way latency between a region's city and the origin.
 pub fn to_home(from: Region) -> Span {
     Span::micros(KILOMETRES[usize::from(from)][REGIONS.len()] * US_PER_KM)
 }

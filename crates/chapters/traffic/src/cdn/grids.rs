@@ -1,4 +1,4 @@
-//! Which mistake breaks which law, judged by search under every setting.
+//! Which mistake violates which property, model-checked under every setting.
 
 use kernel::{Budget, Purse};
 
@@ -8,7 +8,7 @@ use super::model::{ASKS, PURGES, VERSIONS};
 use lab_kit::Source;
 use lab_kit::check::grid::{Axis, Claim, Grid};
 
-/// So many requests; and where something is purged, one new version and one purge.
+/// Budgets for `requests` requests, and for `purges` new versions and as many purges.
 const fn limits(asks: u8, purges: u8) -> Purse {
     let mut purse = [0; Budget::KINDS];
     purse[ASKS.0 as usize] = asks;
@@ -17,7 +17,7 @@ const fn limits(asks: u8, purges: u8) -> Purse {
     purse
 }
 
-/// The mistakes by their places in the knob.
+/// The mistakes, by their indices in the knob.
 const NONE: i64 = 0;
 const VARY: i64 = 1;
 const AUTHORIZATION: i64 = 2;

@@ -1,5 +1,5 @@
-//! The model's messages as HTTP writes them, judged by the [cache policy](super::policy) that the real
-//! edge runs. The mistakes that one can choose are made here, around the policy and never in it.
+//! The model's messages as HTTP requests and responses, evaluated by the [cache policy](super::policy) that the real
+//! edge runs. The selectable mistakes are made here, around the policy and never in it.
 
 use kernel::{Span, Time};
 
@@ -12,16 +12,16 @@ use super::policy::{
 };
 use super::shelf::language;
 
-/// An answer as a cache keeps it.
+/// A response as a cache stores it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Stored {
-    /// What came.
+    /// The response.
     pub copy: Copy,
-    /// When its age was nothing, as the cache reckons.
+    /// When its age was zero, by the cache's calculation.
     born: Time,
-    /// The terms on which it is kept, but for that instant.
+    /// Its freshness and reuse rules. Their `born_ms` is zero, because `born` holds that instant.
     terms: Terms,
-    /// Whether it is for those alone who speak the language that it was made for.
+    /// Whether it varies by language, so that it serves only users of the language that it was made for.
     is_varied: bool,
 }
 
@@ -40,12 +40,12 @@ fn instant(calendar_ms: i64) -> Time {
 }
 
 impl Cdn {
-    /// Whether an object is an account whose reader a cookie names.
+    /// Whether an object is an account whose user is identified by a cookie.
     fn needs_cookie(&self, object: Object) -> bool {
         self.catalogue.accounts.use_cookies && Kind::of(object) == Kind::Account
     }
 
-    /// What a request says about who sends it.
+    /// The headers of a user's request.
     fn asks(&self, object: Object, who: UserId) -> Vec<(&'static str, String)> {
         let mut fields = vec![(LANGUAGE, ["en", "fr"][usize::from(language(who))].to_owned())];
         if self.needs_cookie(object) {
@@ -57,7 +57,7 @@ impl Cdn {
         fields
     }
 
-    /// What an answer says about itself.
+    /// The headers of a response.
     fn says(&self, copy: &Copy) -> Vec<(&'static str, String)> {
         if self.needs_cookie(copy.object) {
             return vec![("etag", format!("\"{}-{}\"", copy.made_for, copy.version))];
@@ -80,7 +80,7 @@ impl Cdn {
         fields
     }
 
-    /// The answer to a user's request as it is kept; `None` where it may not be.
+    /// The response to a user's request as a cache stores it; `None` if it is not storable.
     pub(super) fn keep(&self, copy: Copy, who: UserId, asked: Time, now: Time) -> Option<Stored> {
         // The real edge's rules must keep accounts apart. For the rest, “stale-if-error” alone decides.
         let mut rules = Rules::default();
@@ -101,22 +101,22 @@ impl Cdn {
         }
         let is_varied = !vary::names(&fields).is_empty();
         let born = instant(terms.born_ms);
-        // An instant is kept as one, so that a search can read it as an age.
+        // The instant is stored as a `Time`, so that model checking can treat it as an age.
         Some(Stored { copy, born, terms: Terms { born_ms: 0, ..terms }, is_varied })
     }
 
-    /// Whether the answer to a request may be for others too, as far as the request says.
+    /// Whether the request's headers allow its response to be shared with other users.
     pub(super) fn is_shared(&self, object: Object, who: UserId) -> bool {
         !self.asks(object, who).iter().any(|(name, _)| *name == "authorization")
     }
 
-    /// Whether an answer that was made on one person's request is what another would get.
+    /// Whether a stored response matches a user's request under `Vary`.
     pub(super) fn is_for(&self, stored: &Stored, who: UserId) -> bool {
         let says = |who| vary::variant(&self.asks(stored.copy.object, who), &[LANGUAGE]);
         !stored.is_varied || says(who) == says(stored.copy.made_for)
     }
 
-    /// Whether a request gets the answer that it waited for, though that was fetched for another one.
+    /// Whether a coalesced request may get the response that was fetched for another user.
     pub(super) fn serves_waiter(&self, stored: &Stored, who: UserId, now: Time) -> bool {
         let is_allowed = stored.terms().serves_waiters(calendar_ms(now));
         (is_allowed || self.catalogue.accounts.leak_to_waiters) && self.is_for(stored, who)
@@ -127,14 +127,14 @@ impl Cdn {
         (copy.made_for == who || !self.needs_cookie(copy.object)).then_some(copy.version)
     }
 
-    /// Whether an answer is given away later than the origin allows, with `grace` beyond its lifetime.
-    /// Dates and ages have whole seconds, so one second does not count.
+    /// Whether a response is served later than its TTL plus `grace_s`. `Date` and `Age` have whole seconds, so one more
+    /// second is tolerated.
     pub(super) fn is_too_old(&self, copy: &Copy, grace_s: u32, now: Time) -> bool {
         now.since(copy.made) > Span::secs(u64::from(self.fresh_s(copy.object) + grace_s + 1))
     }
 
-    /// For how long an answer is fresh, in seconds: what is written changes more often than pictures,
-    /// and has a quarter of their time.
+    /// The TTL of an object in seconds. Pages and accounts change more often than pictures, so they get a quarter of a
+    /// picture's TTL.
     pub(super) fn fresh_s(&self, object: Object) -> u32 {
         match Kind::of(object) {
             Kind::Picture => self.lifetime_s,
@@ -148,12 +148,12 @@ impl Stored {
         Terms { born_ms: calendar_ms(self.born), ..self.terms }
     }
 
-    /// Whether it answers a request now.
+    /// Whether and how it can be reused now.
     pub fn reuse(&self, now: Time) -> Reuse {
         self.terms().reuse(&RequestDirectives::default(), calendar_ms(now))
     }
 
-    /// What is left of its lifetime, and all of that, in milliseconds.
+    /// The remaining TTL and the full TTL, in milliseconds.
     #[cfg(feature = "view")]
     pub(super) fn lifetime_ms(&self, now: Time) -> (i64, i64) {
         let Terms { born_ms, fresh_ms, .. } = self.terms();
@@ -165,12 +165,12 @@ impl Stored {
         self.terms.is_never_fresh()
     }
 
-    /// Whether it answers a request although the origin does not.
+    /// Whether it may be served while the origin does not respond.
     pub fn outlives_error(&self, now: Time) -> bool {
         self.terms().outlives(super::policy::Fault::Disconnected, calendar_ms(now))
     }
 
-    /// As it is given away, with its `Age`.
+    /// The copy as it is served, with its current `Age`.
     pub fn given(&self, now: Time) -> Copy {
         let age_s = self.terms().age_s(calendar_ms(now));
         Copy { age_s: u32::try_from(age_s).unwrap_or(u32::MAX), ..self.copy }

@@ -9,11 +9,11 @@ use super::model::Cdn;
 use super::state::{Health, State};
 use super::words::{object, site};
 
-/// What a gigabyte costs that leaves the origin, in dollars: what large clouds ask for the first ten
-/// terabytes of a month.
+/// The price of a gigabyte of egress from the origin, in dollars. Large clouds charge this for the first ten terabytes
+/// of a month.
 pub const DOLLARS_PER_GB: f64 = 0.09;
 
-/// What a million requests cost in data that leaves the origin, in dollars.
+/// The origin's egress cost for a million requests, in dollars.
 pub fn dollars(state: &State) -> Option<f64> {
     let notes = &state.notes.0;
     let kb_each = notes.loaded_kb as f64 / notes.got as f64;
@@ -37,7 +37,7 @@ pub(super) fn figures(model: &Cdn, state: &State) -> Vec<Figure> {
     ]
 }
 
-/// Everybody of a region is one node.
+/// All users of a region share one node.
 pub(super) fn nodes(model: &Cdn) -> Vec<String> {
     let people = REGIONS.iter().map(|place| place.name.to_owned());
     let sites = (0..model.edges + u8::from(model.has_shield)).map(|number| site(model, number));

@@ -1,4 +1,4 @@
-//! What a cache promises, and what is worth seeing.
+//! The invariants of a cache, and the situations that should be reachable.
 
 use kernel::{Bag, Holds, Law};
 
@@ -10,16 +10,16 @@ use super::shelf::language;
 use super::state::State;
 use super::words::{object, person, site};
 
-/// Nobody gets what a cache should have thrown away or confirmed.
+/// No user gets a response that a cache should have dropped or revalidated.
 pub const NOT_TOO_OLD: &str = "No answer is older than its policy allows";
-/// What is made for one is seen by them alone.
+/// A private response reaches only the user for whom it was made.
 pub const PRIVATE: &str = "Nobody sees another person’s account";
 /// A request for French gets a French page.
 pub const LANGUAGE: &str = "Everyone gets pages in their own language";
-/// A thousand people, one fetch. An account is fetched for each request; and a request that comes after a
-/// purge may not wait for an answer from before it.
+/// Concurrent requests for an object share one fetch. There are two exceptions: an account is fetched for each request,
+/// and a request after a purge must not join a fetch from before it.
 pub const ONE_FETCH: &str = "No cache fetches a shared object twice at once";
-/// Once a purge is done, no answer has what it was to remove.
+/// After a purge has completed, no later request gets a version that it removed.
 pub const PURGED: &str = "No purged version is ever seen again";
 
 pub(super) const CACHED: &str = "A cache answers by itself";

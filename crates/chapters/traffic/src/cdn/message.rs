@@ -1,4 +1,4 @@
-//! What is on its way between people, caches and the origin.
+//! The messages between users, caches and the origin.
 
 use std::cmp::Ordering;
 
@@ -8,24 +8,23 @@ use super::catalogue::Object;
 
 /// A user, by their region and which of its two they are: `2 * region + nth`.
 pub type UserId = u8;
-/// A cache, by its place in [`State::sites`](super::state::State::sites).
+/// A cache, by its index in [`State::sites`](super::state::State::sites).
 pub type SiteNo = u8;
 /// Which version of an object: 0 is the first.
 pub type Version = u16;
 
-/// One end of a wire.
+/// The sender or receiver of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum End {
-    /// A user who asks.
+    /// A user.
     Person(UserId),
     /// An edge, or the shield.
     Site(SiteNo),
-    /// Where everything comes from.
+    /// The origin server.
     Origin,
 }
 
-/// When a user asked: for figures alone, so that no two states differ by it. Always zero in a
-/// search.
+/// When a user sent a request. It serves only statistics and does not distinguish states. It is zero in model checking.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Since(pub Aside<Time>);
 
@@ -41,40 +40,40 @@ impl PartialOrd for Since {
     }
 }
 
-/// What a user asks for.
+/// A user's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Request {
-    /// Who asks: their language and their name go with it.
+    /// The user, whose language and identity the request carries.
     pub who: UserId,
-    /// What for.
+    /// The object.
     pub object: Object,
-    /// The oldest version that a purge, answered before they asked, lets them see.
+    /// The oldest version that the user may see, given the purges that had completed when the request was sent.
     pub floor: Version,
-    /// When.
+    /// When it was sent.
     pub since: Since,
 }
 
-/// A request that waits for an answer: of a person, or of a cache for one of its fetches.
+/// A request that waits for a response. It comes from a user, or from a cache for one of its fetches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Waiter {
-    /// Who.
+    /// The sender.
     pub from: End,
-    /// Which of its fetches; 0 for a person.
+    /// The slot of the cache's fetch; 0 for a user.
     pub slot: u8,
-    /// The version that it has and asks to have confirmed: `If-None-Match`.
+    /// The version that the sender has and wants revalidated: `If-None-Match`.
     pub known: Option<Version>,
-    /// What is asked for.
+    /// The request.
     pub request: Request,
 }
 
-/// An answer with its body.
+/// A response with its body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Copy {
     /// Of which object.
     pub object: Object,
     /// Its version, which is its entity tag.
     pub version: Version,
-    /// For whom it was made: their language, or themselves, where it differs by that.
+    /// The user for whom the origin generated it. A page has that user's language, and an account is that user's own.
     pub made_for: UserId,
     /// When the origin made it or confirmed it, as its `Date` says.
     pub made: Time,
@@ -87,13 +86,13 @@ pub struct Copy {
 pub enum CacheOutcome {
     /// From the cache.
     Hit,
-    /// The cache asked for it.
+    /// The cache fetched it from upstream.
     Miss,
-    /// The cache asked whether what it had was still right, and it was.
+    /// The cache revalidated its copy, which was unchanged.
     Revalidated,
-    /// From the cache, though its lifetime was over.
+    /// From the cache, though the TTL had ended.
     Stale,
-    /// With the answer that another user was waiting for.
+    /// With the response to another user's request, by request coalescing.
     Collapsed,
 }
 
@@ -107,45 +106,45 @@ impl CacheOutcome {
         CacheOutcome::Miss,
     ];
 
-    /// Whether the cache answered at once.
+    /// Whether it counts as a hit: the cache served a fresh or a stale copy.
     pub fn is_hit(self) -> bool {
         matches!(self, CacheOutcome::Hit | CacheOutcome::Stale)
     }
 }
 
-/// What comes back.
+/// The response to a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Reply {
-    /// The whole answer; whether a cache gave it away when it was older than its policy allows.
+    /// A full response. The flag says whether a cache served it when it was older than its policy allows.
     Whole(Copy, CacheOutcome, bool),
-    /// 304: what the cache has is still right. The copy says when that was so.
+    /// 304: the cache's copy is unchanged. The copy in here says when the origin confirmed that.
     Same(Copy),
     /// The origin does not answer.
     Failed,
 }
 
-/// What is booked.
+/// A scheduled event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Event {
     /// A user asks for something.
     Visit,
     /// Something changes at the origin.
     Change,
-    /// The next request of many that belong together.
+    /// The next request of a wave is sent.
     Wave(Wave),
-    /// The origin has made an answer, and can make the next.
+    /// The origin has generated a response, so one of its workers is free.
     Done,
     /// A request reaches a cache or the origin.
     Asked(End, Waiter),
-    /// An answer arrives, from one end.
+    /// A response from this endpoint arrives.
     Told(End, Waiter, Reply),
-    /// A cache is told to give something up.
+    /// A purge reaches a cache.
     Purge(SiteNo, Object),
-    /// A cache says that it has.
+    /// A cache's acknowledgement of a purge reaches the origin.
     Purged(SiteNo, Object),
 }
 
-/// Many requests that belong together.
+/// A burst of related requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Wave {
     /// What kind.
@@ -156,12 +155,12 @@ pub struct Wave {
     pub left: u16,
 }
 
-/// Why many ask at once.
+/// The cause of a burst of requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WaveKind {
-    /// Everybody wants the same.
+    /// A flash crowd requests one object.
     Crowd,
-    /// One reads much that nobody asks for again.
+    /// One client reads many objects that are never requested again.
     Scan,
     /// A crawler goes through the whole catalogue.
     Crawl,
@@ -179,7 +178,7 @@ impl WaveKind {
 }
 
 impl Event {
-    /// The exchange that a message belongs to: a request and its answer are a stream of their own.
+    /// The lane of a message. Each request has a lane of its own, and so has its response.
     pub(super) fn lane(&self) -> Option<Lane> {
         let end = |end: &End| match end {
             End::Person(who) => u32::from(*who),

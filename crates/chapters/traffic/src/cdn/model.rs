@@ -1,4 +1,4 @@
-//! The rules of the model: people, caches and the origin around the [policy](super::policy) and the
+//! The model's parameters, and its interface to the kernel. Its caches run the [policy](super::policy) and the
 //! [eviction](super::eviction) of real caches.
 
 use std::collections::VecDeque;
@@ -29,31 +29,31 @@ pub const VERSIONS: Budget = Budget(Budget::FIRST + 1);
 pub const PURGES: Budget = Budget(Budget::FIRST + 2);
 /// Edges and machines that it may stop.
 pub const CRASHES: Budget = Budget(Budget::FIRST + 3);
-/// How often it may clog a link, or trouble the origin.
+/// How often it may slow down a link, or slow down or stop the origin.
 pub const TROUBLES: Budget = Budget(Budget::FIRST + 4);
 /// How often it may send many requests at once.
 pub const WAVES: Budget = Budget(Budget::FIRST + 5);
 
-/// When a user asks next.
+/// The random stream for the time of the next request.
 const NEXT: u8 = 0;
-/// Where they are.
+/// The random stream for the user's region.
 const WHERE: u8 = 1;
-/// Which of their region they are.
+/// The random stream for the user within the region.
 const WHO: u8 = 2;
-/// What they ask for.
+/// The random stream for the requested object.
 const WHAT: u8 = 3;
-/// When something changes, and what.
+/// The random stream for the time and the object of a change at the origin.
 const CHANGE: u8 = 4;
 
-/// How long the origin takes to make an answer.
+/// How long the origin takes to generate a response.
 const MAKES: Span = Span::millis(15);
-/// The same where it is slow.
+/// The same while the origin is slow.
 const MAKES_SLOWLY: Span = Span::millis(300);
-/// So many requests wait there for their turn; who comes then gets no answer.
+/// The limit of the origin's queue. Further requests fail.
 const QUEUE: usize = 50;
-/// A slow link takes so many times as long.
+/// The factor by which a slow link multiplies the latency.
 const CLOGGED: u64 = 6;
-/// A kilobyte at 100 megabits a second.
+/// The time to transfer a kilobyte at 100 megabits a second.
 const PER_KILOBYTE: Span = Span::micros(80);
 
 /// The parameters.
@@ -63,27 +63,27 @@ pub struct Cdn {
     pub edges: u8,
     /// Whether there is a shield: a cache that all edges ask before the origin.
     pub has_shield: bool,
-    /// How many machines an edge has, and what each has room for.
+    /// How many machines an edge has.
     pub machines: u8,
-    /// What a machine has room for.
+    /// The capacity and the eviction policy of a machine.
     pub room: Room,
     /// Which machine an object belongs to.
     pub placement: Placing,
-    /// What there is to ask for.
+    /// The objects that users can request.
     pub catalogue: Catalogue,
-    /// How many requests the origin serves at once; `None` for as many as are asked for.
+    /// How many requests the origin serves at once; `None` for no limit.
     pub workers: Option<u8>,
     /// For how long a picture is fresh, in seconds.
     pub lifetime_s: u32,
-    /// For how long afterwards it serves while it is being validated, in seconds.
+    /// `stale-while-revalidate`: for how many seconds after its TTL a copy is served while it is revalidated.
     pub revalidating_s: u32,
-    /// For how long afterwards it serves while the origin does not answer, in seconds.
+    /// `stale-if-error`: for how many seconds after its TTL a copy is served while the origin does not respond.
     pub erring_s: u32,
-    /// Whether requests for the same object wait for one answer.
+    /// Whether requests for the same object are coalesced.
     pub collapses: bool,
-    /// How long a purge takes to set out.
+    /// The delay before a purge is sent.
     pub purge_delay: Span,
-    /// How many requests come in a second; zero where only a person makes them.
+    /// How many requests come in a second; zero if they are only sent by hand.
     pub visits_per_s: u32,
     /// The mean time between two changes at the origin, in seconds; zero for none.
     pub change_every_s: u32,
@@ -111,7 +111,7 @@ kernel::choices! {
     }
 }
 
-/// How long an edge waits for an answer of the origin with a body of so many kilobytes.
+/// How long an edge waits for a response from the origin with a body of this size.
 pub(super) fn fetch(edge: Region, kilobytes: u32) -> Span {
     globe::to_home(edge) * 2 + MAKES + PER_KILOBYTE * u64::from(kilobytes)
 }
@@ -122,7 +122,7 @@ impl Cdn {
         self.has_shield.then_some(self.edges)
     }
 
-    /// Whom a user asks, or a site for what it does not have.
+    /// The next hop for a request from a user or a site.
     pub(super) fn upstream(&self, state: &State, from: End) -> End {
         match (from, self.shield()) {
             (End::Person(who), _) => self.nearest(state, who / 2),
@@ -133,7 +133,7 @@ impl Cdn {
         }
     }
 
-    /// A site as it is at first.
+    /// A new site with empty caches.
     pub(super) fn site(&self, number: SiteNo) -> Site {
         // The shield is one machine with as much room as an edge.
         let is_shield = Some(number) == self.shield();
@@ -149,7 +149,7 @@ impl Cdn {
         up.min_by_key(|edge| globe::between(region, *edge)).map_or(End::Origin, End::Site)
     }
 
-    /// One way between two ends.
+    /// The one-way latency between two endpoints.
     pub(super) fn way(&self, state: &State, one: End, other: End) -> Span {
         let region = |end: End| match end {
             End::Person(who) => Some(who / 2),
@@ -168,7 +168,7 @@ impl Cdn {
         if is_person { far + globe::LAST_MILE } else { far }
     }
 
-    /// What a user asks now.
+    /// A user's request at this moment.
     pub(super) fn request(&self, state: &State, who: UserId, object: Object) -> Request {
         Request { who, object, floor: state.floor(object), since: Since::default() }
     }
@@ -187,13 +187,13 @@ impl Cdn {
         self.ask(state, guest, cx);
     }
 
-    /// Sends a request to the next one on the way to the origin that is up.
+    /// Sends a request to the next hop that is up, or else to the origin.
     pub(super) fn ask(&self, state: &State, guest: Waiter, cx: &mut Cx<'_, Cdn>) {
         let to = self.upstream(state, guest.from);
         cx.after(self.way(state, guest.from, to), Event::Asked(to, guest));
     }
 
-    /// Sends an answer.
+    /// Sends a response.
     pub(super) fn send(
         &self,
         state: &mut State,
@@ -222,13 +222,13 @@ impl Cdn {
         self.make(state, guest, cx);
     }
 
-    /// A user gets no answer from the origin.
+    /// The origin fails a request.
     pub(super) fn leave_unanswered(&self, state: &mut State, guest: Waiter, cx: &mut Cx<'_, Cdn>) {
         cx.tell(Fact::Unanswered(guest.request.object));
         self.send(state, End::Origin, guest, Reply::Failed, cx);
     }
 
-    /// The origin makes an answer.
+    /// The origin generates a response.
     fn make(&self, state: &mut State, guest: Waiter, cx: &mut Cx<'_, Cdn>) {
         let object = guest.request.object;
         let (version, made_for) = (state.version(object), guest.request.who);
@@ -248,7 +248,7 @@ impl Cdn {
         cx.after(makes + way, Event::Told(End::Origin, guest, reply));
     }
 
-    /// The origin can make the next answer.
+    /// A worker of the origin is free, and takes the next queued request.
     fn on_done(&self, state: &mut State, cx: &mut Cx<'_, Cdn>) {
         state.making -= 1;
         if let Some(next) = state.queue.pop_front() {
@@ -256,7 +256,7 @@ impl Cdn {
         }
     }
 
-    /// An answer reaches a user.
+    /// A response reaches a user.
     fn got(&self, state: &mut State, request: Request, reply: Reply, cx: &mut Cx<'_, Cdn>) {
         let (who, object) = (request.who, request.object);
         let (mut took, mut behind, mut age) = (Span::ZERO, Span::ZERO, Span::ZERO);
@@ -296,7 +296,7 @@ impl Cdn {
         });
     }
 
-    /// A user asks for something, by chance.
+    /// A random user requests a random object.
     fn on_visit(&self, state: &mut State, cx: &mut Cx<'_, Cdn>) {
         if !cx.fault(ASKS, Draw::next(NEXT), 1, 1) {
             return;
@@ -309,7 +309,7 @@ impl Cdn {
         cx.after(gap, Event::Visit);
     }
 
-    /// A user, by where people are.
+    /// A random user, weighted by the regions' shares.
     fn somebody(&self, cx: &mut Cx<'_, Cdn>) -> UserId {
         let mut sums = [0; REGIONS.len() + 1];
         for (at, place) in REGIONS.iter().enumerate() {
@@ -319,7 +319,7 @@ impl Cdn {
         region * 2 + cx.choose(Draw::next(WHO), 2) as UserId
     }
 
-    /// Something changes at the origin, by chance.
+    /// A random object changes at the origin.
     fn on_change(&self, state: &mut State, cx: &mut Cx<'_, Cdn>) {
         if !cx.fault(VERSIONS, Draw::next(CHANGE), 1, 1) {
             return;
@@ -340,7 +340,7 @@ impl Cdn {
         cx.tell(Fact::Published(object, version));
     }
 
-    /// The next request of many that belong together.
+    /// Sends the next request of a wave.
     fn on_wave(&self, state: &mut State, wave: Wave, cx: &mut Cx<'_, Cdn>) {
         let who = self.whose(wave, cx);
         self.visit(state, who, wave.next, cx);
@@ -349,11 +349,11 @@ impl Cdn {
         }
     }
 
-    /// Who sends the next request of many.
+    /// The user who sends the next request of a wave.
     fn whose(&self, wave: Wave, cx: &mut Cx<'_, Cdn>) -> UserId {
         match wave.kind {
             super::message::WaveKind::Crowd => self.somebody(cx),
-            // They are one program each, in Europe and in North America.
+            // The scan is one client in Europe, and the crawler is one in North America.
             super::message::WaveKind::Scan => 0,
             super::message::WaveKind::Crawl => 4,
         }
@@ -369,7 +369,7 @@ impl Model for Cdn {
     const VERSION: u32 = 2;
     const LAWS: &'static [Law<Cdn>] = laws::LAWS;
     const METRICS: &'static [Metric<Cdn>] = metrics::METRICS;
-    // What is lost is a connection.
+    // Connections are lost, not single messages.
     const MESSAGES: bool = false;
     const BUDGETS: &'static [Allowance] = &[
         Allowance { budget: ASKS, label: "requests", limit: 3 },
@@ -382,8 +382,8 @@ impl Model for Cdn {
 
     fn search(&self) -> Search {
         let longest = self.lifetime_s + self.revalidating_s.max(self.erring_s);
-        // An answer may have spent its lifetime at the shield and spend it again at an edge, where a
-        // mistake lets it; and everything has whole seconds.
+        // With a mistake, a response can spend its TTL at the shield and again at an edge. The extra seconds allow for
+        // rounding to whole seconds.
         let until = Until::Ages(Span::secs(u64::from(longest) * 2 + 3));
         Search::Timed { grain: Span::secs(1), until }
     }

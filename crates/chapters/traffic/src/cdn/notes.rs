@@ -1,4 +1,4 @@
-//! What a run remembers for figures and for the picture: no state is told apart by it.
+//! The statistics of a run, for figures and for the picture. They do not distinguish states.
 
 use std::collections::VecDeque;
 
@@ -10,22 +10,22 @@ use super::globe::{REGIONS, Region};
 use super::message::{CacheOutcome, SiteNo, UserId};
 use super::shelf;
 
-/// What a run remembers.
+/// The statistics of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Notes {
-    /// The latest answers of each region, the newest last.
+    /// The latest responses in each region, the newest last.
     pub answers: [VecDeque<Answer>; REGIONS.len()],
-    /// What the edges were asked for lately, the newest last.
+    /// The latest requests that the edges served, the newest last.
     pub uses: VecDeque<Use>,
-    /// How each site has served.
+    /// The hit counters of each site.
     pub served: [Served; REGIONS.len() + 1],
-    /// When the origin was asked lately, the newest last.
+    /// When the latest requests reached the origin, the newest last.
     loads: VecDeque<Time>,
-    /// How often it was asked.
+    /// How many requests reached the origin.
     pub loaded: u64,
-    /// What it has sent, in kilobytes.
+    /// How many kilobytes the origin has sent.
     pub loaded_kb: u64,
-    /// How many answers people got.
+    /// How many responses users have received.
     pub got: u64,
     /// Whether a page was among them.
     pub(super) has_page: bool,
@@ -33,18 +33,18 @@ pub struct Notes {
     pub(super) has_account: bool,
     /// How many of them had been replaced at the origin.
     pub outdated: u64,
-    /// For how long they had been, all taken together.
+    /// The sum of the times for which those had been outdated.
     pub behind: Span,
-    /// How long ago the origin had made or confirmed each, all taken together.
+    /// The sum of the ages of all responses.
     pub age: Span,
 }
 
-/// An answer that came to a region.
+/// A response that a user of a region has received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answer {
     /// How long it took, in microseconds.
     pub took_us: u32,
-    /// How it was answered; nothing where it failed.
+    /// The cache outcome; `None` if the request failed.
     pub how: Option<CacheOutcome>,
 }
 
@@ -53,18 +53,18 @@ pub struct Answer {
 pub struct Use {
     /// Which edge.
     pub site: SiteNo,
-    /// What for; nothing where no cache may keep it.
+    /// The cache key; `None` if the response is private.
     pub key: Option<Key>,
-    /// Whether it was answered at once.
+    /// Whether it was a hit.
     pub is_hit: bool,
 }
 
-/// How a site has served.
+/// The hit counters of a site.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Served {
-    /// How many answers it has given.
+    /// How many responses it has served.
     pub all: u64,
-    /// How many at once.
+    /// How many of them were hits.
     pub hits: u64,
     /// In kilobytes.
     pub all_kb: u64,
@@ -72,11 +72,11 @@ pub struct Served {
     pub hits_kb: u64,
 }
 
-/// So many of a region's latest answers are remembered.
+/// How many of a region's latest responses are kept.
 const ANSWERS: usize = 200;
-/// So many of the latest requests are remembered.
+/// How many of the latest requests at the edges are kept.
 const USES: usize = 1_500;
-/// So many of the latest questions to the origin are remembered.
+/// How many of the latest requests at the origin are kept.
 const LOADS: usize = 64;
 
 fn push<T>(list: &mut VecDeque<T>, most: usize, item: T) {
@@ -87,13 +87,13 @@ fn push<T>(list: &mut VecDeque<T>, most: usize, item: T) {
 }
 
 impl Notes {
-    /// An answer has come to a region.
+    /// Records a response to a user of a region.
     pub fn answered(&mut self, region: Region, took: Span, how: Option<CacheOutcome>) {
         let took_us = u32::try_from(took.as_micros()).unwrap_or(u32::MAX);
         push(&mut self.answers[usize::from(region)], ANSWERS, Answer { took_us, how });
     }
 
-    /// A site has answered a request. Returns whether it was the first that it answered at once.
+    /// Records a request that a site has served. Returns whether it was the site's first hit.
     pub fn served(
         &mut self,
         site: SiteNo,
@@ -113,26 +113,26 @@ impl Notes {
         is_hit && self.served[usize::from(site)].hits == 1
     }
 
-    /// A request has reached the origin, whatever becomes of it.
+    /// Records a request at the origin, even one that will fail.
     pub fn asked_origin(&mut self, at: Time) {
         push(&mut self.loads, LOADS, at);
         self.loaded += 1;
     }
 
-    /// How the edges have served, so many of them, all together.
+    /// The summed counters of the first `edges` sites.
     pub fn by_edges(&self, edges: SiteNo) -> Served {
         let served = &self.served[..usize::from(edges)];
         served.iter().fold(Served::default(), Served::and)
     }
 
-    /// How often the origin is asked in a second, by its latest requests.
+    /// The origin's requests a second, estimated from its latest requests.
     pub fn load_per_s(&self, now: Time) -> f64 {
         let since = self.loads.front().map_or(Span::ZERO, |first| now.since(*first));
-        // Nothing can be said of a load that has just begun.
+        // The window is at least 200 ms, so that the first few requests do not look like a huge rate.
         self.loads.len() as f64 * 1e6 / since.as_micros().max(200_000) as f64
     }
 
-    /// Of a hundred of the latest requests, how many an edge has answered at once.
+    /// The hit ratio of the latest requests in per cent, at one edge or at all edges.
     pub fn percent(&self, site: Option<SiteNo>) -> Option<f64> {
         let uses = self.uses.iter().filter(|one| site.is_none_or(|site| one.site == site));
         let (all, hits) =
@@ -140,8 +140,8 @@ impl Notes {
         (all > 0).then(|| f64::from(hits) * 100.0 / f64::from(all))
     }
 
-    /// Of a hundred of the same requests, how many caches of this room could have answered at once, had
-    /// they known them all beforehand: none can do better.
+    /// An upper bound for the hit ratio of the same requests, in per cent. No cache of this capacity can do better,
+    /// even if it knows all requests in advance.
     pub fn percent_at_best(&self, kilobytes_each: u64, keys: u32) -> Option<f64> {
         let hits = |site| {
             let uses: Vec<&Use> = self.uses.iter().filter(|one| one.site == site).collect();
@@ -153,9 +153,9 @@ impl Notes {
     }
 }
 
-/// How many of these requests a cache can answer at once, at most. A hit costs the object's room from its
-/// last use on, and all hits together cost no more than the cache has in that time: the cheapest ones
-/// are the most that fit. What is asked for first counts where the cache held it already.
+/// An upper bound for the hits among these requests. A hit costs the object's size times the number of requests since
+/// its last use. The total cost cannot exceed the capacity times the number of all requests, so the cheapest hits are
+/// counted until that is spent. An object's first request counts only if it really was a hit.
 ///
 /// Source: Berger, Beckmann and Harchol-Balter, “Practical bounds on optimal caching with variable object
 /// sizes”, POMACS 2(2), 2018, section 5: PFOO-L.
@@ -177,17 +177,17 @@ fn most_hits(uses: &[&Use], kilobytes: u64, keys: u32) -> usize {
 }
 
 impl Served {
-    /// Of a hundred answers, how many came at once.
+    /// The hit ratio in per cent.
     pub fn percent(&self) -> Option<f64> {
         (self.all > 0).then(|| self.hits as f64 * 100.0 / self.all as f64)
     }
 
-    /// The same by their sizes.
+    /// The byte hit ratio in per cent.
     pub fn percent_of_bytes(&self) -> Option<f64> {
         (self.all > 0).then(|| self.hits_kb as f64 * 100.0 / self.all_kb as f64)
     }
 
-    /// With another's.
+    /// The sum of two sites' counters.
     #[must_use]
     pub fn and(self, other: &Served) -> Served {
         Served {

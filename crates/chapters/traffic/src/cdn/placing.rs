@@ -12,18 +12,18 @@ use placements::strategy::{Kind, Settings, Strategy};
 /// The most machines of a site.
 pub const MACHINES_MAX: u8 = 4;
 
-/// Which machine an object belongs to, whichever of them are up.
+/// Maps objects to machines. It holds one strategy for each set of machines that are up.
 #[derive(Clone, Debug)]
 pub struct Placing(Rc<[Option<Strategy>]>);
 
 impl Placing {
-    /// For sites of so many machines.
+    /// The placement for sites with this many machines.
     pub fn new(kind: Kind, machines: u8) -> Placing {
         let strategy = |up: u32| {
             let shards = (0..u32::from(machines)).filter(|machine| up >> machine & 1 == 1);
             let shards =
                 shards.map(|machine| Shard::new(machine, format!("machine {}", machine + 1)));
-            // Without a machine there is nobody to choose.
+            // There is no strategy if no machine is up.
             let members = Members::new(shards.collect()).ok()?;
             Strategy::new(kind, members, Settings::default()).ok()
         };
@@ -44,8 +44,7 @@ mod tests {
     use crate::cdn::eviction::Policy;
     use crate::cdn::shelf::Room;
 
-    /// Of a hundred objects, how many are elsewhere once the last of four machines is down, but for
-    /// its own.
+    /// How many of a hundred objects move when the last of four machines goes down, not counting that machine's own.
     fn moved(kind: Kind) -> usize {
         let placing = Placing::new(kind, 4);
         let room = Room { policy: Policy::Lru, kilobytes: 1, objects: 1 };

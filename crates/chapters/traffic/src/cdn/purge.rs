@@ -1,7 +1,7 @@
-//! A purge: every cache gives something up, and who ordered it is told when all of them have.
+//! A purge: every cache removes an object. The purge is complete when all caches have acknowledged it.
 //!
-//! The shield comes first and the edges once it has answered. The other way round an edge that has just
-//! given the old version up fetches it again from the shield.
+//! The shield is purged first, and the edges after its acknowledgement. In the opposite order, an edge that has just
+//! removed the old version would fetch it again from the shield.
 
 use kernel::Cx;
 
@@ -12,7 +12,7 @@ use super::model::{Cdn, Mistake};
 use super::state::{Purge, State};
 
 impl Cdn {
-    /// Begins one.
+    /// Starts a purge.
     pub(super) fn purge(&self, state: &mut State, object: Object, cx: &mut Cx<'_, Cdn>) {
         cx.tell(Fact::PurgeBegan(object));
         let edges = (1 << self.edges) - 1;
@@ -28,7 +28,7 @@ impl Cdn {
         self.go_on(state, object, cx);
     }
 
-    /// Tells the sites of a set to give something up.
+    /// Sends the purge to the sites in a bit set.
     fn tell_sites(&self, state: &State, object: Object, sites: u8, cx: &mut Cx<'_, Cdn>) {
         for site in (0..state.sites.len() as SiteNo).filter(|site| sites >> site & 1 == 1) {
             let wait = self.purge_delay + self.way(state, End::Origin, End::Site(site));
@@ -36,7 +36,7 @@ impl Cdn {
         }
     }
 
-    /// Where all that were told have answered, the next are told, or it is done.
+    /// When all sites of a phase have acknowledged, starts the next phase or completes the purge.
     fn go_on(&self, state: &mut State, object: Object, cx: &mut Cx<'_, Cdn>) {
         // A site that is down holds nothing, and restarts empty.
         let up = (0..).zip(&state.sites).filter(|(_, site)| site.is_up);
@@ -71,7 +71,7 @@ impl Cdn {
         cx.after(self.way(state, End::Site(site), End::Origin), Event::Purged(site, object));
     }
 
-    /// A site has given it up.
+    /// A site's acknowledgement of a purge arrives.
     pub(super) fn on_purged(
         &self,
         state: &mut State,
@@ -85,7 +85,7 @@ impl Cdn {
         self.go_on(state, object, cx);
     }
 
-    /// Nobody waits any more for a site that is down.
+    /// Purges stop waiting for a site that is down.
     pub(super) fn forget_in_purges(&self, state: &mut State, site: SiteNo, cx: &mut Cx<'_, Cdn>) {
         let objects: Vec<Object> = state.purges.iter().map(|purge| purge.object).collect();
         for object in objects {

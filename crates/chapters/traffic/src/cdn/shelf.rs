@@ -1,26 +1,26 @@
-//! What one machine holds: answers on the terms of the cache policy, kept as an eviction policy says.
+//! The cache of one machine: its stored responses, and the eviction policy that decides which of them stay.
 
 use super::catalogue::{Kind, Object, kilobytes};
 use super::eviction::{Cache, Key, Policy};
 use super::http::Stored;
 use super::message::UserId;
 
-/// What one machine holds.
+/// The cache of one machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Shelf {
     order: Cache,
-    /// By their keys.
+    /// The stored responses, sorted by key.
     held: Vec<(Key, Stored)>,
 }
 
-/// What one shelf has room for.
+/// The capacity and the eviction policy of one machine's cache.
 #[derive(Clone, Copy, Debug)]
 pub struct Room {
-    /// How it makes room.
+    /// The eviction policy.
     pub policy: Policy,
-    /// In kilobytes.
+    /// The capacity in kilobytes.
     pub kilobytes: u32,
-    /// Objects below this one may come.
+    /// The number of distinct objects that can be requested.
     pub objects: u32,
 }
 
@@ -32,18 +32,18 @@ pub fn language(who: UserId) -> u8 {
     who % LANGUAGES as u8
 }
 
-/// Where the answer to a user's request stands.
+/// The cache key of a user's request.
 fn key(object: Object, who: UserId) -> Key {
     let variant = if Kind::of(object) == Kind::Page { language(who) } else { 0 };
     Key::from(object) * LANGUAGES + Key::from(variant)
 }
 
-/// Where the answer to a user's request stands, if a cache that people share may hold it.
+/// The cache key of a user's request, if a shared cache may store the response.
 pub fn may_hold(object: Object, who: UserId) -> Option<Key> {
     (Kind::of(object) != Kind::Account).then(|| key(object, who))
 }
 
-/// The size of what stands there, in kilobytes.
+/// The size of a key's object, in kilobytes.
 pub fn size(key: Key) -> u32 {
     kilobytes(object_of(key))
 }
@@ -61,7 +61,7 @@ fn object_of(key: Key) -> Object {
 }
 
 impl Shelf {
-    /// An empty one.
+    /// An empty cache.
     pub fn new(room: Room) -> Shelf {
         let order = Cache::new(room.policy, room.kilobytes.into(), room.keys());
         Shelf { order, held: Vec::new() }
@@ -81,12 +81,12 @@ impl Shelf {
             .map(|held| &held.1)
     }
 
-    /// Notes that what is stored was used.
+    /// Records a use of a stored response for the eviction policy.
     pub fn touch(&mut self, stored: &Stored) {
         self.order.touch(key(stored.copy.object, stored.copy.made_for));
     }
 
-    /// Stores an answer; others may go for it. Returns how many did.
+    /// Stores a response. Returns how many others were evicted for it.
     pub fn store(&mut self, stored: Stored) -> u32 {
         let object = stored.copy.object;
         let key = key(object, stored.copy.made_for);
@@ -106,14 +106,14 @@ impl Shelf {
         gone
     }
 
-    /// Replaces what is stored by the same answer, confirmed.
+    /// Replaces a stored response by its revalidated copy.
     pub fn confirm(&mut self, stored: Stored) {
         if let Ok(at) = self.place(key(stored.copy.object, stored.copy.made_for)) {
             self.held[at].1 = stored;
         }
     }
 
-    /// Gives up every variant of an object.
+    /// Removes every variant of an object.
     pub fn purge(&mut self, object: Object) {
         let order = &mut self.order;
         self.held.retain(|(key, _)| {
@@ -125,7 +125,7 @@ impl Shelf {
         });
     }
 
-    /// What it holds, part by part as its policy keeps it: what would go first stands last.
+    /// The stored responses in each queue of the eviction policy. The next one to be evicted comes last.
     pub fn parts(&self) -> impl Iterator<Item = (&'static str, Vec<&Stored>)> {
         self.order.parts().into_iter().map(|part| {
             let stored = |key: &Key| Some(&self.held[self.place(*key).ok()?].1);

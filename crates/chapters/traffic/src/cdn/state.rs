@@ -1,4 +1,4 @@
-//! Everything but what is on its way: caches with what they hold, the origin, and purges.
+//! The state without the messages in flight: the caches, the origin and the purges.
 
 use std::collections::VecDeque;
 
@@ -9,28 +9,28 @@ use super::message::{SiteNo, UserId, Version, Waiter};
 use super::notes::Notes;
 use super::shelf::Shelf;
 
-/// Everything but what is on its way.
+/// The state without the messages in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     /// The edges in the order of their regions, and behind them the shield, where there is one.
     pub sites: Vec<Site>,
-    /// How the origin is.
+    /// The origin's health.
     pub origin: Health,
-    /// How many answers it is making, where it makes only so many at once.
+    /// How many of the origin's workers are busy, if their number is limited.
     pub making: u8,
     /// The requests that are queued there.
     pub queue: VecDeque<Waiter>,
     /// Regions whose links to the rest of the world are slow, a bit each.
     pub clogged: u8,
-    /// Objects that are not as they were at first, by their rank.
+    /// The objects that have changed or were purged, sorted by rank.
     pub items: Vec<Item>,
     /// Purges that are under way.
     pub purges: Vec<Purge>,
-    /// What is kept for figures alone.
+    /// Statistics that serve only the figures.
     pub notes: Aside<Notes>,
 }
 
-/// How the origin is.
+/// The origin's health.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Health {
     /// It answers at once.
@@ -41,34 +41,34 @@ pub enum Health {
     Down,
 }
 
-/// A place with caches: an edge, or the shield.
+/// A location with caches: an edge, or the shield.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Site {
     /// Whether people can reach it.
     pub is_up: bool,
     /// Its machines, each with the objects that are its own; none where one is down.
     pub machines: Vec<Option<Shelf>>,
-    /// What it has asked for and has no answer to yet.
+    /// Its upstream requests that have no response yet.
     pub fetches: Vec<Fetch>,
 }
 
-/// What a site has asked for.
+/// A site's upstream request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Fetch {
     /// Which of its fetches: the lowest number that was free.
     pub slot: u8,
     /// The object.
     pub object: Object,
-    /// Whose request was sent on.
+    /// The user whose request was forwarded.
     pub who: UserId,
-    /// Whether the answer may be for others too, as far as one can tell before it is there.
+    /// Whether the response is expected to be shareable with other users.
     pub is_shared: bool,
-    /// The version that the site asked to have confirmed.
+    /// The version that the site wants revalidated.
     pub known: Option<Version>,
     /// When it was sent.
     pub asked: Time,
-    /// Whether a purge came after it: its answer may be from before. Those who wait for it get that answer,
-    /// but it is not stored, and no later request waits for it.
+    /// Whether a purge arrived after it was sent, so that its response may be outdated. The current waiters get that
+    /// response, but it is not stored, and no later request joins the fetch.
     pub is_overtaken: bool,
     /// The requests that wait for it. There are none if the site fetches by itself.
     pub guests: Vec<Waiter>,
@@ -77,7 +77,7 @@ pub struct Fetch {
 /// An object that has changed, or was purged.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Item {
-    /// Which.
+    /// The object.
     pub object: Object,
     /// Its version at the origin.
     pub version: Version,
@@ -87,7 +87,7 @@ pub struct Item {
     pub replaced: Aside<[Time; REPLACED]>,
 }
 
-/// Of so many versions it is remembered when they were replaced.
+/// For how many versions the time of their replacement is kept.
 const REPLACED: usize = 8;
 
 /// A purge that is under way.
@@ -97,9 +97,9 @@ pub struct Purge {
     pub object: Object,
     /// Its version when the purge began.
     pub version: Version,
-    /// Sites that have not answered, a bit each.
+    /// The sites that have not acknowledged yet, a bit each.
     pub waits: u8,
-    /// Sites that are told once those have answered, a bit each.
+    /// The sites that are purged after those have acknowledged, a bit each.
     pub later: u8,
 }
 
@@ -164,7 +164,7 @@ impl Item {
 }
 
 impl Fetch {
-    /// Whether others may wait for it as well.
+    /// Whether a request for this object may be coalesced with this fetch.
     pub fn takes(&self, object: Object, is_shared: bool) -> bool {
         self.object == object && self.is_shared && is_shared && !self.is_overtaken
     }

@@ -142,7 +142,7 @@ pub(super) fn say(model: &Cdn, fact: &Fact) -> Said {
     }
 }
 
-/// An end of a wire by name.
+/// The name of an endpoint.
 pub fn end(model: &Cdn, end: End) -> String {
     match end {
         End::Person(who) => person(who).to_owned(),
@@ -186,12 +186,12 @@ pub(super) fn caption(event: &Event) -> String {
     }
 }
 
-/// What puts a new version of an object at the origin.
+/// The label of the action that publishes a new version.
 pub fn publish(what: Object) -> String {
     ["Publish a new ", &object(what)].concat()
 }
 
-/// What takes an object out of all caches.
+/// The label of the action that purges an object.
 pub fn purge(what: Object) -> String {
     ["Purge ", &object(what)].concat()
 }

@@ -1,4 +1,4 @@
-//! A member of the page, as far as its journal tells.
+//! The state of a member of the page, reconstructed from the journal.
 
 use super::super::member::Member;
 use super::super::room::Position;
@@ -18,7 +18,7 @@ pub(super) struct Seat {
     pub(super) open: usize,
     /// The positions of its own messages, as far as it was told.
     claimed: BTreeSet<Position>,
-    /// Messages of its own that arrived, and of which it has not been told which they are.
+    /// Its own messages that have arrived, but that no acknowledgement has matched to a message id yet.
     pub(super) unclaimed: BTreeSet<Position>,
     /// How many of the next messages may be older than the journal.
     older: u32,
@@ -36,7 +36,7 @@ enum Said {
     Stored(Position),
 }
 
-/// Messages that did not arrive in their place. They may still arrive, out of order.
+/// Messages that were skipped. They may still arrive, out of order.
 pub(super) struct Gap {
     /// The message that came before them.
     pub(super) after: u64,
@@ -62,7 +62,7 @@ impl Seat {
         }
         let is_first = self.who.replace(who).is_none();
         self.is_in = true;
-        // What it sent before the journal began is in no line of it.
+        // The messages that it sent before the journal began have no lines in it.
         self.older = if is_first { past } else { 0 };
         if from.seq.checked_add(u64::from(past)).is_none() {
             return Err("receives more messages than there are numbers".into());
@@ -93,8 +93,7 @@ impl Seat {
         Ok(())
     }
 
-    /// It is told the position of a message of its own. Returns the position that it was told
-    /// before.
+    /// Records the acknowledgement of one of its messages. Returns the position of an earlier acknowledgement, if any.
     pub(super) fn store(&mut self, mine: u64, at: Position) -> Result<Option<Position>, String> {
         let said = self.said.get_mut(&mine).ok_or_else(|| never_said(mine))?;
         self.claimed.insert(at);

@@ -1,5 +1,5 @@
-//! A member as a program: it joins rooms, takes what the server sends and returns the requests to
-//! send. It knows neither connection nor page, so its behaviour in a browser is tested without one.
+//! The chat client: it joins rooms, handles the server's messages and returns the requests to send. It depends on
+//! neither the connection nor the page, so it is tested without a browser.
 
 use super::talk::{Talk, Undone};
 use crate::chat::bounds::{Key, Name, RoomName, Text};
@@ -24,7 +24,7 @@ impl Client {
         Client { name, key, talks: Vec::new(), refused: None }
     }
 
-    /// The talk of a room.
+    /// The conversation in a room.
     pub fn talk(&self, room: &RoomName) -> Option<&Talk> {
         self.talks.iter().find(|talk| talk.room == *room)
     }
@@ -69,7 +69,7 @@ impl Client {
     /// Handles a message of the server. Returns the requests that follow from it.
     pub fn hear(&mut self, tell: Tell, now_ms: f64) -> Vec<Ask> {
         let room = room_of(&tell);
-        // A room that was left may have sent something before it knew.
+        // The server may have sent something for a room before it learnt that the member left.
         let nth = self.talks.iter().position(|talk| Some(&talk.room) == room);
         if let Tell::Refused { mine, why, text, .. } = tell {
             return self.refuse(nth, mine, why, text, now_ms);
@@ -82,8 +82,7 @@ impl Client {
                 return talk.say_again();
             }
             Tell::Waiting { waiting, .. } => talk.is_waiting = waiting,
-            // What arrives before it is let in again belongs to its last stay, and will be sent
-            // again.
+            // Messages that arrive before the new welcome belong to the previous join. The server will send them again.
             _ if !talk.is_in => {}
             Tell::Said { said, .. } => {
                 if !talk.hear(said) {
@@ -130,7 +129,7 @@ impl Client {
         Vec::new()
     }
 
-    /// What was refused for now is due to be sent again.
+    /// Returns the temporarily refused requests whose retry is due.
     pub fn retry(&mut self, now_ms: f64) -> Vec<Ask> {
         let mut asks = Vec::new();
         for nth in 0..self.talks.len() {

@@ -1,5 +1,4 @@
-//! What a user sees at a seat: the state of the connection, the rooms, the messages, and where to
-//! write.
+//! Draws a chat window: the state of the connection, the rooms, the messages, and the input field.
 
 use super::line::{Off, Place};
 use super::seat::{Seat, SeatProps};
@@ -23,7 +22,7 @@ use yew::prelude::*;
 /// Messages that one person sends within so long stand together under one name, in milliseconds.
 const TOGETHER_MS: f64 = 300_000.0;
 
-/// Draws a seat.
+/// Draws a chat window.
 pub fn seat(seat: &Seat, props: &SeatProps, on: &Callback<UserAction>, now_ms: f64) -> Html {
     let talk = seat.client.talk(&seat.room);
     // Two people may have one name.
@@ -107,7 +106,7 @@ fn state(seat: &Seat, place: &Place, on: &Callback<UserAction>, now_ms: f64) -> 
         }
         _ => None,
     };
-    // As long as no call has succeeded, the user may have to do something first.
+    // Until a connection has succeeded, the user may have to allow it first.
     let passage = match (place, seat.redial.standing()) {
         (Place::Server(address), ConnectionState::Waits(_)) if !seat.was_up => {
             passage::notice(address, &seat.home)
@@ -232,7 +231,7 @@ fn here(talk: &Talk, now_ms: f64) -> Tag {
         .child(tag!(span, class: "chat-typing").children(writers).text(verb))
 }
 
-/// The messages. The list stands at its end by its style, and stays there when something is added.
+/// The messages. The style sheet keeps the list scrolled to its end, also when a message is added.
 fn log(talk: &Talk, on: &Callback<UserAction>) -> Tag {
     let older = talk.has_older.then(|| {
         tag!(button, type: "button", class: "small", disabled: !talk.is_in)
@@ -336,7 +335,7 @@ fn composer(seat: &Seat, on: &Callback<UserAction>) -> Tag {
     let pressed = {
         let says = says.clone();
         Callback::from(move |event: KeyboardEvent| {
-            // Enter also ends the choice of a character, where a script has more than there are keys.
+            // Enter also confirms a character in an input method, as for Japanese. That must not send the message.
             if command_key(&event) == "Enter" && !event.shift_key() {
                 event.prevent_default();
                 says.emit(());

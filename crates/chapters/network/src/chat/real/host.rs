@@ -33,7 +33,7 @@ pub trait RoomStorage {
     fn save(&self, room: &RoomName, text: &str) -> bool;
 }
 
-/// The number of a line to a member.
+/// The id of a connection to a member.
 pub type Line = u64;
 
 /// What the host sends.
@@ -41,7 +41,7 @@ pub type Line = u64;
 pub enum Out {
     /// A message to a member.
     Tell(Line, Tell),
-    /// Closes its line, with a code.
+    /// Closes a member's connection, with a close code.
     Close(Line, u16),
 }
 
@@ -92,7 +92,7 @@ impl<S: RoomStorage> Host<S> {
         outs
     }
 
-    /// A line is lost.
+    /// A connection is lost, so its member leaves all rooms.
     pub fn gone(&mut self, line: Line) -> Vec<Out> {
         let mut outs = Vec::new();
         let rooms: Vec<RoomName> = self.halls.keys().cloned().collect();
@@ -100,8 +100,7 @@ impl<S: RoomStorage> Host<S> {
         outs
     }
 
-    /// The hall of a room that a member is in, the last id that was given, and who the member is
-    /// there.
+    /// The room that a member has joined, the last id that was generated, and the member's identity in that room.
     fn guest(
         &mut self,
         line: Line,
@@ -140,7 +139,7 @@ impl<S: RoomStorage> Host<S> {
         }
         let Some(hall) = self.halls.get_mut(&room) else { return };
         let person = Person { who: who(&key), name };
-        // A client that joins again with a key is the same member; its earlier line is closed.
+        // A client that joins again with the same key is the same member. Its earlier connection is closed.
         let earlier = hall.guests.iter().position(|(_, guest)| guest.who == person.who);
         if let Some((before, _)) = earlier.map(|nth| hall.guests.remove(nth))
             && before != line
@@ -253,7 +252,7 @@ fn full(line: Line, room: RoomName, mine: Option<u64>, text: &str) -> Out {
     Out::Tell(line, Tell::Refused { room: Some(room), mine, why, text })
 }
 
-/// A room as it is kept.
+/// A room in the format in which it is saved.
 #[derive(Serialize, Deserialize)]
 struct Kept {
     floor: Position,

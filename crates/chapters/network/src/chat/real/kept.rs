@@ -35,7 +35,7 @@ struct KeptTalk {
     said: Vec<Said>,
 }
 
-/// A member as a text, to be kept.
+/// Serializes a member.
 pub fn write(client: &Client) -> Option<String> {
     let talk = |talk: &Talk| {
         let skipped = talk.said.len().saturating_sub(SAID_MOST);
@@ -56,7 +56,7 @@ pub fn write(client: &Client) -> Option<String> {
     serde_json::to_string(&kept).ok()
 }
 
-/// The member of a text. `None` where it is not such a text, as it may come from another release.
+/// Deserializes a member. `None` if the text has another format, as it may come from another release.
 pub fn read(text: &str) -> Option<Client> {
     let Kept { name, key, talks } = serde_json::from_str(text).ok()?;
     let talk = |kept: KeptTalk| {
@@ -79,17 +79,17 @@ pub fn as_another(client: &Client, key: Key, now_ms: f64) -> Client {
     another
 }
 
-/// What is kept of a seat.
+/// Loads the saved member of a chat window.
 pub fn load(slot: u32, place: &Place) -> Option<String> {
     session_storage()?.get_item(&shelf(slot, place)).ok().flatten()
 }
 
-/// Keeps a seat's member, where the browser lets a page do so.
+/// Saves the member of a chat window, if the browser allows that.
 pub fn save(slot: u32, place: &Place, text: &str) {
     let _ = session_storage().map(|storage| storage.set_item(&shelf(slot, place), text));
 }
 
-/// Forgets it.
+/// Deletes the saved member of a chat window.
 pub fn forget(slot: u32, place: &Place) {
     let _ = session_storage().map(|storage| storage.remove_item(&shelf(slot, place)));
 }

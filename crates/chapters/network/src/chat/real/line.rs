@@ -1,5 +1,5 @@
-//! The line between a member and its rooms: a WebSocket to a companion, or a channel to another tab
-//! of the browser. To the member both are the same.
+//! The transport between a member and its rooms: a WebSocket to a companion, or a channel to another tab of the
+//! browser. Both look the same to the member.
 
 use super::tabs::TabLine;
 use crate::chat::protocol::{Ask, Tell};
@@ -15,7 +15,7 @@ pub enum Place {
     Tabs,
 }
 
-/// Events of a line.
+/// Events of a transport.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
     /// It is open.
@@ -31,7 +31,7 @@ pub enum Event {
 /// Why there is no connection, and none is being opened.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Off {
-    /// It has not begun.
+    /// No attempt has been made yet, or the next one is scheduled.
     Begins,
     /// The user has closed it.
     Cut,
@@ -41,7 +41,7 @@ pub enum Off {
     Impossible(String),
 }
 
-/// A line to the rooms. It ends with this value.
+/// A connection to the rooms. It is closed when this value is dropped.
 pub enum Line {
     /// To a companion.
     Server(Connection),

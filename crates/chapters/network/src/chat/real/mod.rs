@@ -1,10 +1,10 @@
 //! A real chat: a companion keeps the rooms, or the tabs of one browser do.
 //!
-//! A [`client`] is a member as a program, and [`talk`] is one room as the member sees it; both know
-//! neither browser nor connection. A [`line`] carries the member's requests, to a companion or to
-//! the tab that is the [`host`] ([`tabs`]). A [`seat`] shows the member to a user ([`draw`]) and
-//! takes their [`user_action`]. The [`panel`] holds the seats, follows links ([`wanted`]) and keeps a
-//! [`record`] of everything that was sent and received, which the model judges ([`verdict`]).
+//! A [`client`] holds a member's state, and a [`conversation`] is one room as the member sees it. Neither depends on
+//! the browser or the connection. A [`transport`] carries the member's requests to a companion, or to the tab that is
+//! the [`host`] ([`tabs`]). A [`window`] shows the member to a user ([`draw`]) and handles each [`user_action`]. The
+//! [`panel`] holds the windows, follows links ([`room_link`]) and keeps a [`record`] of everything that was sent and
+//! received, which the model checks ([`verdict`]).
 
 mod client;
 mod draw;

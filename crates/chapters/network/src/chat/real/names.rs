@@ -25,7 +25,7 @@ const NAMES: [&str; 12] = [
     "Whitfield",
 ];
 
-/// So many milliseconds are between two looks whether a key is free.
+/// The time between two attempts to lock a key, in milliseconds.
 const CLAIM_MS: u32 = 100;
 
 #[wasm_bindgen]
@@ -53,8 +53,8 @@ pub fn key() -> Key {
     Key::try_from(digits).expect("hexadecimal digits are within bounds")
 }
 
-/// Makes sure that no other tab is the member of this key, for a copied tab has a copy of the
-/// storage. `claimed` gets the result after at most so many `looks`.
+/// Locks a key, so that no other tab acts as this member: a duplicated tab has a copy of the storage. `claimed` gets
+/// the result after at most `attempts` attempts.
 pub fn claim(key: &Key, claimed: Callback<Option<Held>>, looks: u32) {
     look_for(["faultline chat member ", key].concat(), claimed, looks);
 }

@@ -32,9 +32,9 @@ const INTRODUCTION: &str = "It runs the rules that the model checks. “cargo ru
 const CHAT: &str = "ws/chat";
 /// The room that everybody comes to first.
 const LOBBY: &str = "lobby";
-/// At most so many people have a seat at one page.
+/// The most chat windows on one page.
 const SEATS_MOST: u32 = 4;
-/// A companion beside the page answers within so many milliseconds, or the tabs begin without one.
+/// How long the page waits for a companion at its own address, in milliseconds. After that, the tabs keep the rooms.
 const GRACE_MS: u32 = 800;
 /// When nothing has arrived for so long, in milliseconds, nothing is on its way any more.
 const QUIET_MS: f64 = 3_000.0;
@@ -60,7 +60,7 @@ enum Choice {
 
 /// Events of the panel.
 pub enum PanelMsg {
-    /// A companion beside the page would have answered by now.
+    /// The wait for a companion at the page's address is over.
     Begin,
     /// The user chooses who keeps the rooms, by the index in the list.
     Choose(usize),
@@ -99,11 +99,11 @@ pub struct Panel {
     /// Why the room of the link cannot be opened.
     refusal: Option<OutOfBounds>,
     seats: Vec<u32>,
-    /// The seat that gets the focus, because the button that had it may be gone.
+    /// The window that gets the focus, because the button that had it may be gone.
     to_focus: Option<u32>,
     /// Whether the user's room has another member, on this page or elsewhere.
     has_company: bool,
-    /// What each member knows of the room that it looks at, by its place.
+    /// What each member knows of its selected room, by the slot of its window.
     observed: [Option<(RoomName, Observed)>; SEATS_MOST as usize],
     first_name: u32,
     record: Record,
@@ -275,7 +275,7 @@ impl Panel {
         known.filter(|(room, _)| *room == self.room).map(|(_, member)| member).collect()
     }
 
-    /// What is real about this chat.
+    /// A sentence that says where this chat runs.
     fn whereabouts(&self) -> &'static str {
         match self.place {
             Some(Place::Server(_)) => "A real chat: each person has a WebSocket to the server.",
@@ -293,7 +293,7 @@ impl Panel {
         beside.into_iter().chain([tabs, elsewhere]).collect()
     }
 
-    /// Follows a link. A companion elsewhere is called only when the user says so.
+    /// Follows a link. The page connects to another companion only when the user confirms it.
     fn follow(&mut self, wanted: &str) {
         let read = Wanted::read(wanted);
         self.refusal = read.as_ref().err().copied().filter(|_| !wanted.is_empty());
@@ -307,7 +307,7 @@ impl Panel {
         self.room = wanted.room;
     }
 
-    /// What a link to the room has to say.
+    /// The link to the current room.
     fn wanted(&self) -> Wanted {
         let server = match (self.choice, &self.place) {
             (Some(Choice::Elsewhere), Some(Place::Server(address))) => Some(address.to_string()),
@@ -321,12 +321,12 @@ impl Panel {
         match choice {
             Choice::Beside => self.sit(Place::Server([&self.home.beside, CHAT].concat().into())),
             Choice::Tabs => self.sit(Place::Tabs),
-            // It is called when the user says so: the browser may have a question first.
+            // The page connects only when the user confirms it, because the browser may ask for a permission first.
             Choice::Elsewhere => (self.place, self._keeper) = (None, None),
         }
     }
 
-    /// Takes seats at a place, and again those that were taken there before.
+    /// Switches to a backend, and restores the windows that were saved for it.
     fn sit(&mut self, place: Place) {
         if self.place.as_ref() == Some(&place) {
             return;

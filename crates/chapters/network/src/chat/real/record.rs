@@ -15,7 +15,7 @@ pub struct Noted {
     pub key: Key,
     /// Its name at that time.
     pub name: Name,
-    /// What.
+    /// What happened.
     pub what: What,
 }
 
@@ -53,7 +53,7 @@ impl Record {
     pub fn note(&mut self, noted: Noted) -> bool {
         let Some(member) = self.member(noted.key, noted.name) else { return false };
         match noted.what {
-            // A member that joins again receives nothing more of its last stay.
+            // A member that joins again receives nothing more from its previous join.
             What::Asked(Ask::Leave { room } | Ask::Join(Join { room, .. })) => {
                 self.left(member, &room)
             }

@@ -1,5 +1,4 @@
-//! A person at this page: a member with a connection of its own, and what the user sees of its
-//! rooms.
+//! The chat window of one person on this page: a member with its own connection, and the view of its rooms.
 
 use super::client::Client;
 use super::draw;
@@ -22,10 +21,9 @@ use yew::prelude::*;
 
 /// The waits before a lost connection is opened again.
 const BACKOFF: Backoff = Backoff { first_ms: 500, most_ms: 10_000 };
-/// How often it looks whether something is due, in milliseconds.
+/// How often timers are checked, in milliseconds.
 const TICK_MS: u32 = 250;
-/// After a reload the lock of the page's own key may still be held by the former page, for so many
-/// looks.
+/// How often the page tries to lock its key. After a reload, the previous page may still hold the lock for a moment.
 const CLAIMS: u32 = 5;
 /// So many older messages are requested at once.
 const OLDER: u32 = 50;
@@ -47,21 +45,21 @@ pub struct SeatProps {
     pub on_note: Callback<Noted>,
     /// Called with the room that the user looks at.
     pub on_room: Callback<RoomName>,
-    /// Called when the member gets company in the room, or is alone again.
+    /// Called when another member comes into the room, or the last other one leaves.
     pub on_company: Callback<bool>,
-    /// Called when the member knows something else of the room that it looks at.
+    /// Called when the member's view of its selected room changes.
     pub on_observed: Callback<(RoomName, Observed)>,
-    /// Removes the seat, where it is not the user's own.
+    /// Removes the window. The user's own window has none.
     pub on_remove: Option<Callback<()>>,
 }
 
-/// Events of a seat.
+/// Events of a chat window.
 pub enum SeatMsg {
-    /// The user wants something.
+    /// An action of the user.
     Wish(UserAction),
-    /// Whether this page alone has the key.
+    /// The lock on the member's key, if this page got it.
     Claimed(Option<Held>),
-    /// An event of the line of this number.
+    /// An event of the connection with this number.
     Line(u32, LineEvent),
     /// It is time to connect again.
     Again,
@@ -69,15 +67,15 @@ pub enum SeatMsg {
     Tick,
 }
 
-/// A seat.
+/// A chat window.
 pub struct Seat {
     /// The member.
     pub client: Client,
     /// Its connection.
     pub redial: Reconnector<Line>,
-    /// Why there is none, where none is opened.
+    /// Why there is no connection, while none is being opened.
     pub off: Off,
-    /// Whether there has been a connection since the seat was taken.
+    /// Whether there has been a connection since the window was created.
     pub was_up: bool,
     /// Where the page comes from.
     pub home: PageOrigin,
@@ -89,9 +87,9 @@ pub struct Seat {
     pub wrong: Option<InvalidInput>,
     /// Where the user writes.
     pub draft: NodeRef,
-    /// Whether the user saw the room at the last look.
+    /// Whether the room was visible at the last check.
     is_seen: bool,
-    /// Whether another member was in the room when the seat was last drawn.
+    /// Whether another member was in the room when the window was last drawn.
     has_company: bool,
     /// What `on_observed` was last called with.
     observed: Option<(RoomName, Observed)>,
@@ -111,7 +109,7 @@ impl Component for Seat {
         let restored = kept::load(*slot, place).and_then(|text| kept::read(&text));
         let client = restored.unwrap_or_else(|| Client::new(name.clone(), names::key()));
         names::claim(&client.key, ctx.link().callback(SeatMsg::Claimed), CLAIMS);
-        // The page's room is that of the first seat; the other people may have been in another.
+        // The page's room is that of the first window. The other people may have been in another room.
         let own = client.talks.first().filter(|_| *slot > 0).map(|talk| talk.room.clone());
         let room = own.unwrap_or_else(|| room.clone());
         let link = ctx.link().clone();
@@ -134,7 +132,7 @@ impl Component for Seat {
             _tick: Interval::new(TICK_MS, move || link.send_message(SeatMsg::Tick)),
         };
         seat.enter(room);
-        // A copy of this tab has to know whose copy it is, however soon it is made.
+        // The member is saved at once, so that a duplicate of this tab always finds it.
         seat.keep(ctx);
         seat
     }
@@ -401,7 +399,7 @@ impl Seat {
         let asks = self.client.retry(now);
         self.ask(ctx, asks);
         if self.client.talks.iter_mut().any(|talk| talk.is_dead(now)) {
-            // Half a connection is worse than none: the other side may be gone without a word.
+            // The connection may be half-open: the other side can be gone without a close handshake.
             self.lose(ctx);
         }
         if std::mem::take(&mut self.is_dirty) {
@@ -414,7 +412,7 @@ impl Seat {
         ctx.props().is_shown && (is_waiting || is_read || has_writers)
     }
 
-    /// What the user sees is read. Returns whether there is anything to draw for it.
+    /// Marks the visible messages as read. Returns whether the window must be redrawn.
     fn look(&mut self, ctx: &Context<Self>) -> bool {
         let document = web_sys::window().and_then(|window| window.document());
         let is_seen = ctx.props().is_shown && document.is_some_and(|document| !document.hidden());
@@ -431,7 +429,7 @@ impl Seat {
         })
     }
 
-    /// Keeps what a reload needs.
+    /// Saves what a reload needs.
     fn keep(&self, ctx: &Context<Self>) {
         if let Some(text) = kept::write(&self.client) {
             kept::save(ctx.props().slot, &ctx.props().place, &text);

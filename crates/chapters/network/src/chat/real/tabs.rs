@@ -1,8 +1,8 @@
 //! The tabs of one browser as a network: all receive the same `BroadcastChannel`, and the tab that
 //! holds a lock keeps the rooms for all.
 //!
-//! When the holder is gone, however it ended, another tab gets the lock. Each line holds a lock,
-//! too: when the host gets that one, the member is gone. So no tab has to say goodbye.
+//! When the holder is gone, however it ended, another tab gets the lock. Each connection holds a lock, too: when the
+//! host gets that one, the member is gone. So no close handshake is needed.
 
 use super::host::{self, Host, Out, RoomStorage};
 use super::line::Event;
@@ -23,7 +23,7 @@ use yew::Callback;
 
 const CHANNEL: &str = "faultline chat 1";
 const HOST_LOCK: &str = "faultline chat host";
-/// Rooms are kept under their names behind this.
+/// The prefix of a room's key in the storage.
 const SHELF: &str = "faultline.chat.room.";
 /// So many rooms are kept; the one with the oldest latest message is forgotten first.
 const ROOMS_MOST: usize = 32;
@@ -39,11 +39,11 @@ enum Note {
     Ask { line: u64, ask: Ask },
     /// The host sends something to a member.
     Tell { line: u64, tell: Tell },
-    /// The host closes a member's line.
+    /// The host closes a member's connection.
     Close { line: u64, code: u16 },
 }
 
-/// A channel that receives notes until it is dropped.
+/// A channel that receives messages until it is dropped.
 struct Channel {
     channel: BroadcastChannel,
     _hear: EventListener,
@@ -77,7 +77,7 @@ impl Drop for Channel {
     }
 }
 
-/// A member's line to the tab that keeps the rooms.
+/// A member's connection to the tab that keeps the rooms.
 pub struct TabLine {
     number: u64,
     channel: Rc<Channel>,
@@ -131,7 +131,7 @@ impl TabLine {
     }
 }
 
-/// This tab's turn at keeping the rooms, for as long as the value lives.
+/// This tab's candidacy for keeping the rooms. It ends when the value is dropped.
 pub struct Leader {
     _turn: Rc<RefCell<Option<Rc<Serving>>>>,
 }
@@ -157,7 +157,7 @@ struct Serving {
     /// Its listener needs this value, so it is opened afterwards.
     channel: OnceCell<Channel>,
     host: RefCell<Host<SharedStorage>>,
-    /// Lines that are watched for their end.
+    /// The connections that are watched for their end.
     watched: RefCell<BTreeSet<u64>>,
     _lock: Held,
 }
@@ -202,7 +202,7 @@ impl Serving {
         }
     }
 
-    /// Notices when a line is gone: its lock is free then.
+    /// Detects the end of a connection: its lock becomes free.
     fn watch(self: &Rc<Serving>, line: u64) {
         if !self.watched.borrow_mut().insert(line) {
             return;

@@ -52,7 +52,7 @@ pub struct Talk {
     pub resumed: Resumed,
     /// Stored, and not received yet.
     settled: Vec<(Position, Text)>,
-    /// Received, and not known to be the pending message of this number.
+    /// The ids of pending messages whose text has already arrived in the stream, before their acknowledgement.
     echoed: Vec<u64>,
     typing: Vec<(Id, f64)>,
     told_typing_ms: f64,
@@ -153,7 +153,7 @@ impl Talk {
         self.mark = (self.unread() > 0).then_some(self.read);
     }
 
-    /// The user looks at the room.
+    /// Marks all received messages as read.
     pub fn look(&mut self) {
         self.read = self.member.heard().seq;
     }
@@ -295,8 +295,8 @@ impl Talk {
         Some(Ask::Typing { room: self.room.clone() })
     }
 
-    /// Sends a message: at once if the member is in the room, else as soon as it is. It waits
-    /// behind messages that were put off, which it would overtake.
+    /// Sends a message: at once if the member is in the room, else as soon as it is. It waits behind messages whose
+    /// retry is scheduled, so that it does not overtake them.
     pub fn say(&mut self, text: Text) -> Option<Ask> {
         self.told_typing_ms = f64::MIN;
         self.member.say(text);
@@ -322,13 +322,13 @@ impl Talk {
         asks
     }
 
-    /// A message was refused for now.
+    /// Schedules a retry after a temporary refusal.
     pub fn put_off(&mut self, why: String, now_ms: f64) {
         self.refused = Some(why);
         self.due_ms = Some(now_ms + PUT_OFF_MS);
     }
 
-    /// Whether it is time to send again what was put off; it is no longer due then.
+    /// Whether the scheduled retry is due. If so, it is cleared.
     pub fn take_due(&mut self, now_ms: f64) -> bool {
         self.due_ms.take_if(|due| *due <= now_ms).is_some()
     }

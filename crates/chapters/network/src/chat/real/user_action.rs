@@ -1,8 +1,8 @@
-//! What a user wants at a seat, and which of it is not valid.
+//! The user's actions in a chat window, and invalid input.
 
 use crate::chat::bounds::RoomName;
 
-/// What a user wants.
+/// An action of the user.
 #[derive(Clone, Debug, PartialEq)]
 pub enum UserAction {
     /// Another name.

@@ -12,8 +12,7 @@ const STRANGE: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
 pub struct Wanted {
     /// The room.
     pub room: RoomName,
-    /// The address of the companion's chat. Anybody can write a link, so the user is asked before
-    /// it is called.
+    /// The address of the companion's chat. Anybody can write a link, so the page asks the user before it connects.
     pub server: Option<String>,
 }
 
@@ -28,7 +27,7 @@ impl Wanted {
         Ok(Wanted { room: RoomName::try_from(plain(room))?, server })
     }
 
-    /// The same as it stands in an address.
+    /// The text form in an address.
     pub fn write(&self) -> String {
         let mut text = utf8_percent_encode(&self.room, STRANGE).to_string();
         if let Some(server) = &self.server {

@@ -26,7 +26,7 @@ pub fn panel(panel: &Panel, ground: &PanelContext, on: &Callback<UserAction>, no
     let standing = panel.redial.standing();
     let is_up = matches!(standing, ConnectionState::Up(_));
     let is_off = matches!(standing, ConnectionState::Off);
-    // What the user has to do first is shown before the call, and as long as no call succeeds.
+    // What the user has to allow is shown before connecting, and until a connection succeeds.
     let passage = (!is_up).then(|| passage::notice(&panel.typed.address, &panel.home)).flatten();
     let is_alone = !ground.has_companion && is_off;
     let controls = tag!(div)
@@ -75,7 +75,7 @@ fn how_to_start() -> Tag {
     tag!(div, class: "notice", role: "note").child(words)
 }
 
-/// The address, and the ready ones.
+/// The address field, and the buttons for the preset addresses.
 fn address(panel: &Panel, ground: &PanelContext, on: &Callback<UserAction>) -> Tag {
     // While the page waits to reconnect, the user can open another connection instead.
     let is_free =

@@ -1,8 +1,8 @@
 //! A real WebSocket: the page connects to the companion, or to any address that a user types, and
 //! shows the messages in both directions.
 //!
-//! [`panel`] owns the connection, [`talk`] counts its messages, [`trips`] measures how long an echo
-//! takes, and [`draw`] shows all of it.
+//! [`panel`] owns the connection, [`message_log`] counts its messages, [`trips`] measures how long an echo takes, and
+//! [`draw`] shows all of it.
 
 mod draw;
 mod panel;

@@ -27,7 +27,7 @@ pub struct PanelProps {
     pub ground: PanelContext,
 }
 
-/// What a user wants.
+/// An action of the user.
 #[derive(Clone, Debug, PartialEq)]
 pub enum UserAction {
     /// Another address.
@@ -58,7 +58,7 @@ pub enum UserAction {
 
 /// Events of the panel.
 pub enum PanelMsg {
-    /// The user wants something.
+    /// An action of the user.
     Wish(UserAction),
     /// An event of the connection of this number.
     Heard(u32, Event),
@@ -77,7 +77,7 @@ pub struct Typed {
     pub draft: String,
     /// The close code.
     pub code: String,
-    /// The reason beside it.
+    /// The close reason.
     pub reason: String,
     /// Which of these is wrong, and why.
     pub wrong: Option<(Field, String)>,
@@ -92,7 +92,7 @@ pub enum Field {
     Draft,
     /// The close code.
     Code,
-    /// The reason beside it.
+    /// The close reason.
     Reason,
 }
 
@@ -102,8 +102,8 @@ pub struct Panel {
     pub home: PageOrigin,
     /// What was typed.
     pub typed: Typed,
-    /// The path of the ready address that is shown: it changes when a companion is found. None
-    /// where the user has typed another one, or uses it.
+    /// The path of the preset address that is shown, whose host changes when a companion is found. `None` once the user
+    /// has typed another address, or has connected.
     ready: Option<&'static str>,
     /// The address of the connection, whatever is typed meanwhile.
     pub called: String,
@@ -247,7 +247,7 @@ impl Panel {
             Event::Bytes(bytes) => self.came(Load::Bytes(bytes)),
             Event::Closed(farewell) => {
                 let was_up = matches!(self.redial.standing(), ConnectionState::Up(_));
-                // A normal close handshake is meant.
+                // A clean close with code 1000 is intentional, so the page does not reconnect.
                 let is_over = self.is_leaving || farewell.is_clean && farewell.code == 1000;
                 self.farewell = Some((farewell, was_up));
                 self.trips.cut();

@@ -10,7 +10,7 @@ const SHOWN_MOST: usize = 240;
 /// Of a message of bytes so many are shown.
 const BYTES_SHOWN: usize = 48;
 
-/// Which way a message goes.
+/// The direction of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
     /// From the page.
@@ -65,7 +65,7 @@ pub struct Line {
     pub nth: u64,
     /// When, in milliseconds of the page's time.
     pub at_ms: f64,
-    /// Which way.
+    /// Its direction.
     pub way: Way,
     /// Whether it is text.
     pub is_text: bool,

@@ -35,7 +35,7 @@ pub struct Summary {
     pub count: usize,
     /// Half of them took no longer.
     pub median: f64,
-    /// Of a hundred, 99 took no longer.
+    /// The 99th percentile.
     pub p99: f64,
     /// The longest.
     pub most: f64,
@@ -75,14 +75,14 @@ impl Trips {
         self.asked_ms = now_ms;
     }
 
-    /// Gives a measurement up to which nothing comes back.
+    /// Stops a measurement if its latest message has had no echo for too long.
     pub fn wait(&mut self, now_ms: f64) {
         if self.left > 0 && now_ms - self.asked_ms > PATIENCE_MS {
             (self.left, self.is_silent) = (0, true);
         }
     }
 
-    /// The connection is lost, and what was on its way.
+    /// The connection is lost, with the messages in flight.
     pub fn cut(&mut self) {
         self.open.clear();
         (self.left, self.is_silent) = (0, false);
@@ -92,11 +92,11 @@ impl Trips {
     pub fn summary(&self) -> Option<Summary> {
         let mut sorted: Vec<f64> = self.all_ms.iter().copied().collect();
         sorted.sort_by(f64::total_cmp);
-        // The smallest value that so many of a hundred do not exceed.
+        // The percentile by the nearest-rank method.
         let rank = |percent: usize| sorted[(sorted.len() * percent).div_ceil(100).max(1) - 1];
         let most = *sorted.last()?;
         let (median, p99) = (rank(50), rank(99));
-        // A single long trip would press all others into one bar; it stands in the last one.
+        // One outlier would squeeze all other trips into one bar, so outliers go into the last bar.
         let end = (1.5 * p99).min(most).max(0.01);
         let width = end / BARS as f64;
         let mut counts = [0_u32; BARS];

@@ -1,4 +1,4 @@
-//! What a cache answered, on the map and line by line: the same for every cache that the panels ask.
+//! The responses of a cache, shown on the map and as a list. They look the same for both kinds of edge.
 
 use lab_kit::measure::numbers::measured_duration;
 use lab_kit::web::browser::now_ms;
@@ -11,33 +11,33 @@ use super::knowledge::Knowledge;
 use crate::cdn::message::Version;
 use crate::cdn::view::observed;
 
-/// So many answers are shown.
+/// How many responses are shown.
 const SHOWN_MAX: usize = 6;
 const NOTE: &str = "Versions and times are real, and the places on the map are not. The demo origin \
     answers late on purpose, to simulate distance.";
 
-/// What was done last, or why not.
+/// The confirmation of the latest action, or its error.
 pub type Done = Option<Result<&'static str, String>>;
 
-/// A text as a part of an address.
+/// A text, encoded for a URL's query.
 pub fn quoted(text: &str) -> String {
     form_urlencoded::byte_serialize(text.as_bytes()).collect()
 }
 
-/// One answer.
+/// One response.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Answer {
-    /// Tells it from the others.
+    /// Its serial number.
     pub number: u32,
-    /// What was asked for.
+    /// The requested path and query.
     pub address: String,
     /// The status code.
     pub status: u16,
     /// The header fields, in their order.
     pub fields: Vec<(String, String)>,
-    /// Until its last byte came, in milliseconds.
+    /// The time until its last byte arrived, in milliseconds.
     pub took_ms: f64,
-    /// What was said of it beforehand, where something was.
+    /// How it compares with the prediction, if there was one.
     pub remark: &'static str,
     /// For so many more seconds the edge's copy is fresh, by the lab's rules. `Cache-Status` need not say it.
     pub fresh_s: Option<i64>,
@@ -80,7 +80,7 @@ impl Answer {
     }
 }
 
-/// The latest answers, and what is known from them.
+/// The latest responses, and what is known from them.
 #[derive(Default)]
 pub struct Answers {
     /// The latest last, each with whether it was an old version.
@@ -89,7 +89,7 @@ pub struct Answers {
 }
 
 impl Answers {
-    /// Adds one; the oldest goes.
+    /// Adds a response. If the list is full, the oldest is dropped.
     pub fn push(&mut self, answer: Answer) {
         if self.latest.len() == SHOWN_MAX {
             self.latest.remove(0);
@@ -124,7 +124,7 @@ impl Answers {
         tag!(ol, class: "cdn-answers", "aria-label": "Responses").children(lines)
     }
 
-    /// Draws the last answer, where it was a picture.
+    /// Draws the latest response, if it was a picture.
     pub fn picture(&self) -> Tag {
         let received = self.latest().filter(|answer| answer.has_file() && !self.known.is_lost());
         let picture = received.and_then(|answer| answer.picture.as_ref()).map(|svg| {

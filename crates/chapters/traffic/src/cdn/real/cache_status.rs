@@ -1,21 +1,21 @@
-//! What a cache says of itself in `Cache-Status` (RFC 9211), as a sign and in words.
+//! Parses `Cache-Status` (RFC 9211), and explains it with a sign and in words.
 
-/// What the nearest cache says.
+/// The nearest cache's entry in `Cache-Status`.
 #[derive(Clone, Copy, Debug)]
 pub struct CacheStatus<'a>(&'a str);
 
 /// What it did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It answered with what it had.
+    /// It served a fresh copy.
     Hit,
-    /// It answered with what it had, though that is stale.
+    /// It served a stale copy.
     Stale,
-    /// It asked the origin, and what it had still holds.
+    /// It revalidated its copy, which was unchanged.
     Revalidated,
     /// The origin answered.
     Miss,
-    /// Nobody answered.
+    /// The origin did not respond, and there was no usable copy.
     Failed,
 }
 
@@ -46,7 +46,7 @@ impl<'a> CacheStatus<'a> {
         self.0.split(';').any(|part| part.trim() == what)
     }
 
-    /// Whether what it had was used without waiting for the origin.
+    /// Whether it served a copy without waiting for the origin.
     pub fn is_hit(self) -> bool {
         self.says("hit")
     }

@@ -5,7 +5,7 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Callback, Event, TargetCast};
 
-/// Draws it. It says the place of what was chosen.
+/// Draws the list. `on` gets the index of the chosen entry.
 pub fn choice(
     label: &'static str,
     names: impl IntoIterator<Item = &'static str>,

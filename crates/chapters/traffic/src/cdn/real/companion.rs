@@ -26,7 +26,7 @@ pub fn fetch(asked: &Asked, on: Callback<Result<Answer, String>>) {
     let path = ["edge/fetch?path=", &quoted(&asked.address), &fields].concat();
     let address = asked.address.clone();
     let answer = move |fetched: Fetched| {
-        // Of a long body the companion tells only the beginning.
+        // The companion sends only the beginning of a long body.
         let is_picture =
             |text: &String| text.starts_with("<svg") && text.len() as u64 == fetched.bytes;
         let mut answer = Answer {
@@ -62,7 +62,7 @@ pub fn purge(token: &str, on: Callback<Result<(), String>>) {
     ask("POST", "edge/purge?prefix=/", token, on.reform(|done: Result<Purged, _>| done.map(drop)));
 }
 
-/// Asks, and hands on what came back, or why nothing did.
+/// Sends a request to the companion. `on` gets the parsed response, or the error.
 fn ask<T: DeserializeOwned + 'static>(
     method: &str,
     address: &str,

@@ -1,4 +1,4 @@
-//! What the panel shows: the request at the left, and at the right its way and its headers.
+//! Draws the panel: the request on the left, and its route and the response's headers on the right.
 
 use web_sys::HtmlInputElement;
 use widgets::tag;
@@ -148,7 +148,7 @@ fn command(text: String) -> Tag {
     tag!(pre).child(tag!(code).text(text))
 }
 
-/// A word that a shell takes as it is.
+/// A text, quoted for a shell.
 fn quoted(text: &str) -> String {
     ["'", &text.replace('\'', "'\\''"), "'"].concat()
 }

@@ -63,7 +63,8 @@ fn meaning(name: &str, value: &str, answer: &Answer) -> String {
     meaning.to_owned()
 }
 
-/// What the deciding header allows the edge. The edge's rules say it of a response with only such headers.
+/// What the deciding header allows the edge to do. The edge's rules are applied to a response with only the cache
+/// control headers and an entity tag.
 fn allowed(fields: &[(String, String)]) -> String {
     let controls =
         fields.iter().filter(|(name, _)| name.to_ascii_lowercase().ends_with("-control"));

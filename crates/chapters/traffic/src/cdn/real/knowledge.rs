@@ -1,4 +1,4 @@
-//! What the page has learnt from a cache's answers about the thing that it last asked for, or published.
+//! What the page has learnt from a cache's responses about the path that it last requested or published.
 
 use kernel::Span;
 use lab_kit::measure::numbers::measured_duration;
@@ -9,7 +9,7 @@ use crate::cdn::message::{CacheOutcome, Version};
 use crate::cdn::view::observed::{Instead, Observed, READER, Shelf, UNKNOWN};
 use crate::cdn::view::shown::{self, Content, Flaw};
 
-/// So many answers are remembered for the picture.
+/// How many responses are kept for the picture.
 const REMEMBERED: usize = 8;
 const FIRST: &str = "Press “Fetch” twice. The first request goes on to the origin, and the edge can answer the second.";
 
@@ -150,7 +150,7 @@ impl Knowledge {
         }
     }
 
-    /// How an answer was served and how long it took; of a hit, beside the miss before it.
+    /// How a response was served and how long it took. A hit is compared with the latest miss.
     fn timed(&self, how: Option<CacheOutcome>, answer: &Answer) -> String {
         let miss =
             self.answers.iter().rfind(|answer| matches!(answer.got, Some((_, CacheOutcome::Miss))));
@@ -180,7 +180,7 @@ impl Knowledge {
         }
     }
 
-    /// Forgets what is only true of another path.
+    /// Selects a path, and forgets what was known only about the previous one.
     fn turn_to(&mut self, path: &str) {
         if self.path != path {
             (self.path, self.shelf, self.answers) = (path.to_owned(), None, Vec::new());
@@ -199,7 +199,7 @@ impl Knowledge {
         }
     }
 
-    /// The thing as one of the lab's objects: its first picture, or its first page.
+    /// The path as one of the lab's objects: its first picture, or its first page.
     fn content(&self, version: Version) -> Content {
         Content { object: u16::from(self.path.contains("/pages/")), version, made_for: None }
     }

@@ -68,20 +68,20 @@ pub enum Input {
 
 pub enum PanelMsg {
     Input(Input),
-    /// The companion has an edge, or not and why.
+    /// The companion's edge, or why it has none.
     About(Result<About, String>),
     /// The browser has this edge now, which may be cut off from its origin.
     Worker(Option<ServiceWorkerRegistration>, bool),
-    /// The browser's edge was started for this input, or not and why.
+    /// The result of starting the browser's edge for this input.
     Started(Input, Result<ServiceWorkerRegistration, String>),
     /// The response to a request, which the rules had predicted.
     Answered(Asked, Prediction, Result<Answer, String>),
-    /// A new version of a path is published, or not and why.
+    /// The result of publishing a new version of a path.
     Published(String, Result<Option<Version>, String>),
     Purged(Result<(), String>),
     /// A request of any client has reached the companion's edge.
     Happened(Happened),
-    /// A second of each TTL has passed.
+    /// A second has passed, so the remaining TTLs are redrawn.
     Tick,
 }
 
@@ -104,7 +104,7 @@ pub struct Panel {
     pub answers: Answers,
     /// The requests at the companion's edge, the latest last, each with its number.
     pub events: Vec<(u32, Happened)>,
-    /// What was done last, or why not.
+    /// The confirmation of the latest action, or its error.
     pub done: Done,
     /// Whether the companion was asked for its edge.
     is_asked: bool,
@@ -257,7 +257,7 @@ impl Panel {
         Asked { address, fields, at_ms: now_ms() as i64 }
     }
 
-    /// What the rules say of the next request.
+    /// What the rules predict for the next request.
     pub fn foresee(&self) -> Option<Prediction> {
         Some(self.foresight.foresee(&self.request(self.address().ok()?)))
     }

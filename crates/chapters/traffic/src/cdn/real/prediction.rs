@@ -1,4 +1,5 @@
-//! What the edge must do by the lab's rules: the page remembers on which terms each answer was stored.
+//! Predicts what the edge must do by the lab's rules. For this, the page remembers the freshness of each stored
+//! response.
 
 use crate::cdn::policy::{
     Exchange, Fields as _, Refusal, Request, RequestDirectives, Response, Reuse, Rules, Terms,
@@ -8,8 +9,8 @@ use crate::cdn::real::cache_status::{CacheStatus, Outcome};
 
 type Fields = Vec<(String, String)>;
 
-/// `Age` and `Date` have whole seconds, so two hits on one stored answer may differ by so much in when
-/// it was born, in milliseconds.
+/// `Age` and `Date` have whole seconds. So two hits on one stored response may disagree by this many milliseconds about
+/// when its age was zero.
 const BLUR_MS: i64 = 2_000;
 
 /// A request of the page.
@@ -26,13 +27,13 @@ pub struct Asked {
 /// What the page knows to be stored.
 #[derive(Default)]
 pub struct Predictor {
-    /// By which the edge keeps.
+    /// The edge's caching rules.
     pub rules: Rules,
     known: Vec<Known>,
     purged_ms: i64,
 }
 
-/// The latest answer for an address and what it varied by.
+/// The latest response for an address and a variant.
 struct Known {
     address: String,
     names: Vec<String>,
@@ -40,13 +41,13 @@ struct Known {
     stored: Stored,
 }
 
-/// What became of an answer.
+/// Whether and how a response was stored.
 #[derive(Clone, Copy)]
 struct Stored {
     kept: Result<Terms, Refusal>,
     /// How long the origin took for it, in milliseconds.
     origin_ms: i64,
-    /// Until then the edge renews it, and answers with what it has.
+    /// Until this instant the edge refreshes it in the background, and serves the stale copy.
     renewed_ms: i64,
 }
 
@@ -55,18 +56,18 @@ struct Stored {
 pub enum Prediction {
     /// Nothing is stored that this page knows of.
     Miss,
-    /// The last answer was not kept, and so there is nothing now either.
+    /// The last response was not storable, so the edge has no copy.
     NotKept(Refusal),
-    /// It is there, and fresh for so many more seconds.
+    /// A copy is stored, and fresh for this many more seconds.
     Hit(i64),
-    /// It is there, stale, and serves while it is being validated.
+    /// A stale copy is served while the edge revalidates it.
     Revalidating,
-    /// It is there, and the origin is asked whether it still holds.
+    /// A copy is stored, but the edge must revalidate it first.
     Validate,
 }
 
 impl Predictor {
-    /// Foresees the answer to a request.
+    /// Predicts the response to a request.
     pub fn foresee(&self, asked: &Asked) -> Prediction {
         match self.find(asked) {
             None => Prediction::Miss,
@@ -90,7 +91,7 @@ impl Predictor {
         self.known.iter().find(is_for).map(|known| known.stored)
     }
 
-    /// Learns from an answer, whose first byte took so many milliseconds.
+    /// Learns from a response that took `took_ms` milliseconds.
     pub fn learn(&mut self, asked: &Asked, (status, answer): (u16, &Fields), took_ms: i64) {
         // The edge keeps nothing that was under way when it was purged.
         if asked.at_ms < self.purged_ms {
@@ -100,7 +101,7 @@ impl Predictor {
         let cache_status = String::from_utf8_lossy(cache_status);
         let told = CacheStatus::of(&cache_status);
         let is_hit = told.is_hit();
-        // A stale answer makes the edge renew it: from then on it is as new as this request.
+        // A stale hit makes the edge refresh its copy. The new copy's age counts from this request.
         let is_renewed = is_hit && told.outcome() == Outcome::Stale;
         let tells_age = |name: &str| matches!(name, "age" | "date");
         let mut answer = answer.clone();
@@ -108,7 +109,7 @@ impl Predictor {
 
         let request = Request { method: "GET", path: &asked.address, fields: &asked.fields };
         let response = Response { status, fields: &answer };
-        // `Date` is by other clocks than this one. What it says of the age, the edge has put into `Age`.
+        // `Date` comes from another machine's clock, so it is ignored. The edge has already included it in `Age`.
         let exchange = Exchange { calendar_ms: 0, ..Exchange::at(asked.at_ms) };
         let kept = keep(&self.rules, &request, &response, exchange);
         let before = self.find(asked);
@@ -137,8 +138,7 @@ impl Predictor {
 }
 
 impl Stored {
-    /// Whether a hit says nothing of it that is not known better: it is being renewed already, or was
-    /// born when it was thought to be.
+    /// Whether a hit gives no new information: the copy is already being refreshed, or its age is as expected.
     fn is_known(&self, asked: &Asked, kept: Result<Terms, Refusal>) -> bool {
         let is_same = |old: Terms, new: Terms| (old.born_ms - new.born_ms).abs() < BLUR_MS;
         asked.at_ms < self.renewed_ms

@@ -1,10 +1,10 @@
-//! What was foreseen, in words.
+//! Predictions in words.
 
 use super::cache_status::Outcome;
 use super::prediction::Prediction;
 use http_cache::policy::Refusal;
 
-/// What the rules say of the next answer.
+/// What the rules predict for the next response.
 pub fn foretold(foreseen: Prediction) -> String {
     match foreseen {
         Prediction::Hit(left) => ["a hit, fresh for another ", &left.to_string(), " s"].concat(),
@@ -24,7 +24,7 @@ pub fn foretold(foreseen: Prediction) -> String {
     }
 }
 
-/// Whether it came as foreseen; where it did not, what the rules had said.
+/// Says whether the outcome was as predicted, and if not, what the prediction was.
 pub fn judged(foreseen: Prediction, outcome: Outcome) -> &'static str {
     match (foreseen, outcome) {
         (Prediction::Hit(_), Outcome::Hit)

@@ -23,8 +23,8 @@ const FOLDER: &str = "cached/";
 /// What it keeps: answers, its program, and what was published. The worker's scope follows each name.
 const STORES: [&str; 4] =
     ["faultline.edge", "faultline.edge-program", "faultline.edge-published", OFFLINE];
-/// While there is such a store, the worker takes the connection for lost. So it knows also when it
-/// answers a tab of its own, and when the browser has ended it and starts it again.
+/// While this store exists, the worker acts as if the connection were lost. A store also works when the worker serves a
+/// tab of its own, and it survives a restart of the worker.
 const OFFLINE: &str = "faultline.edge-offline";
 
 /// The browser's service workers, where it lets the page have any.
@@ -51,7 +51,7 @@ pub fn url(path: &str) -> String {
 /// The worker, where it has been started before.
 pub async fn find() -> Option<ServiceWorkerRegistration> {
     let found = container()?.get_registration_with_document_url(FOLDER);
-    // Of the worker that isolates the page there is one for the whole site.
+    // The lookup can also find the worker that isolates the page, whose scope is the whole site.
     let found: ServiceWorkerRegistration = JsFuture::from(found).await.ok()?.dyn_into().ok()?;
     let found = found.scope().ends_with(FOLDER).then_some(found)?;
     ready(&found).await.ok()?;
@@ -77,8 +77,8 @@ pub async fn start() -> Result<ServiceWorkerRegistration, String> {
     Ok(worker)
 }
 
-/// Waits until the worker answers. It is registered before: a page that is opened in its folder would
-/// then still be asked of the site's host, which has none there.
+/// Waits until the worker is active. Registration finishes earlier, and until activation a page in the worker's folder
+/// would be requested from the site's host, which does not have it.
 async fn ready(registration: &ServiceWorkerRegistration) -> Result<(), String> {
     while registration.active().is_none() {
         let worker = registration.installing().or_else(|| registration.waiting());
@@ -92,7 +92,7 @@ async fn ready(registration: &ServiceWorkerRegistration) -> Result<(), String> {
 
 /// Removes the worker and all that it has kept.
 pub async fn remove(worker: &ServiceWorkerRegistration) {
-    // What is gone already need not go.
+    // Errors are ignored, because the worker or a store may already be gone.
     if let Ok(gone) = worker.unregister() {
         let _ = JsFuture::from(gone).await;
     }
@@ -124,7 +124,7 @@ fn stores() -> Option<CacheStorage> {
     stores.is_object().then(|| stores.unchecked_into())
 }
 
-/// Whether a worker takes the connection for lost.
+/// Whether a worker acts as if the connection were lost.
 pub async fn is_offline(worker: &ServiceWorkerRegistration) -> bool {
     let Some(stores) = stores() else { return false };
     JsFuture::from(stores.has(&name(OFFLINE, worker))).await.is_ok_and(|has| has.is_truthy())
@@ -134,7 +134,7 @@ pub async fn is_offline(worker: &ServiceWorkerRegistration) -> bool {
 pub fn set_offline(worker: &ServiceWorkerRegistration, is_offline: bool) {
     if let Some(stores) = stores() {
         let store = name(OFFLINE, worker);
-        // What it says back is nothing that the page needs.
+        // The page does not need the result.
         let _ = if is_offline { stores.open(&store) } else { stores.delete(&store) };
     }
 }
@@ -170,7 +170,7 @@ pub fn publish(
     }
 }
 
-/// Sends the worker a message, and takes its one answer.
+/// Posts a message to the worker. `on` gets its one reply.
 fn say(
     worker: &ServiceWorkerRegistration,
     what: &[(&str, JsValue)],
@@ -188,7 +188,7 @@ fn say(
     worker.post_message_with_transferable(&message, &ports).map_err(|why| said(&why))
 }
 
-/// Why the worker could not do it, where it could not.
+/// The error in a reply of the worker, if there is one.
 fn failure(told: &JsValue) -> Result<(), String> {
     let why = Reflect::get(told, &"failure".into()).unwrap_or_default();
     why.as_string().map_or(Ok(()), Err)

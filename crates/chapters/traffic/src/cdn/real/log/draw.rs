@@ -34,7 +34,7 @@ const TONES: [Tone; Contender::ALL.len()] =
 /// Draws the panel.
 pub fn draw(panel: &Panel, width: u32, link: &Scope<Panel>) -> Tag {
     let result = panel.held.as_ref().map(|held| result(panel, held, width, link));
-    // Who sees the result need not be told that it is there.
+    // The result itself is visible, so the status line is only for screen readers then.
     let tone = if panel.phase == Phase::Done { "unseen" } else { "soft" };
     tag!(section, class: "cdn-log", "aria-labelledby": "cdn-log-title")
         .child(tag!(h2, id: "cdn-log-title").text("Your own traffic"))
@@ -84,7 +84,7 @@ fn zone(panel: &Panel, link: &Scope<Panel>) -> Tag {
         .child(format)
 }
 
-/// What is going on.
+/// The text of the status line.
 fn standing(panel: &Panel) -> AttrValue {
     match &panel.phase {
         Phase::Idle => "".into(),

@@ -1,4 +1,4 @@
-//! The panel: it hires the worker, and gathers what that finds.
+//! The panel: it starts the worker, and collects its results.
 
 use js_sys::Array;
 use web_sys::{File, HtmlInputElement};
@@ -12,11 +12,11 @@ use lab_kit::web::real::{Heard, Hired, PanelContext};
 /// Properties of [`Panel`].
 #[derive(Properties, PartialEq)]
 pub struct PanelProps {
-    /// On what it stands.
+    /// What the page gives it.
     pub ground: PanelContext,
 }
 
-/// What a person wants, or the worker says.
+/// A user's action, or a message from the worker.
 pub enum PanelMsg {
     /// A file, or the sample where there is none.
     Open(Option<File>),
@@ -28,20 +28,20 @@ pub enum PanelMsg {
     By(By),
     /// The share of the requests or of the bytes.
     Share(By),
-    /// The worker is heard.
+    /// An event from the worker.
     Heard(Heard),
 }
 
-/// How far it is.
+/// The progress of the measurement.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Phase {
     /// There is no log.
     Idle,
     /// So many bytes are read.
     Reading(f64),
-    /// Caches are being run.
+    /// The caches are being simulated.
     Measuring,
-    /// All have been.
+    /// All caches have been simulated.
     Done,
     /// It could not be done, and why.
     Failed(String),
@@ -56,7 +56,7 @@ pub struct Panel {
     pub file: Option<File>,
     /// The file's format, as `--format` takes it. It is detected if this is empty.
     format: String,
-    /// How far it is.
+    /// The progress of the measurement.
     pub phase: Phase,
     /// Whether something is dragged over it.
     pub is_hovered: bool,
@@ -66,7 +66,7 @@ pub struct Panel {
     pub curves: [Curves; 2],
     /// How sizes are given.
     pub by: By,
-    /// Of what a share is shown.
+    /// Whether the hit ratio counts requests or bytes.
     pub share: By,
     worker: Option<Hired>,
 }
@@ -119,7 +119,7 @@ impl Component for Panel {
 }
 
 impl Panel {
-    /// Begins again: what was under way ends with its worker.
+    /// Starts a new measurement. A running one ends, because its worker is dropped.
     fn open(&mut self, ctx: &Context<Self>, file: Option<File>) {
         self.is_hovered = false;
         self.file = file;

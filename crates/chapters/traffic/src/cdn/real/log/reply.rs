@@ -1,4 +1,4 @@
-//! What the worker says of a log.
+//! The worker's messages about a log.
 
 use js_sys::Uint8Array;
 use serde::{Deserialize, Serialize};
@@ -6,7 +6,7 @@ use wasm_bindgen::{JsCast, JsValue};
 
 use crate::cdn::trace::{By, Point};
 
-/// One thing that it says.
+/// One message from the worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Reply {
     /// So many bytes are read.
@@ -21,24 +21,24 @@ pub enum Reply {
     Failed(String),
 }
 
-/// What a log holds.
+/// A summary of a log.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Held {
-    /// What was taken for what.
+    /// How the log's format and columns were interpreted.
     pub said: String,
     /// The first requests, as they were read.
     pub first: String,
     /// Requests that a cache could answer.
     pub requests: u64,
-    /// What they asked for.
+    /// The number of distinct objects that they requested.
     pub objects: u64,
-    /// What that takes up; none where the log tells no sizes.
+    /// The total size of those objects; `None` if the log has no sizes.
     pub bytes: Option<u64>,
-    /// One object in so many is looked at.
+    /// The sampling rate: one object in this many is measured.
     pub sampled: u64,
     /// Left out: neither GET nor HEAD.
     pub other_methods: u64,
-    /// Left out: answered in a way that no cache keeps unasked.
+    /// Left out: the status is not cacheable by default.
     pub other_statuses: u64,
     /// Lines that could not be read.
     pub broken: u64,

@@ -5,7 +5,7 @@ use placements::hash::nth;
 
 const REQUESTS: u64 = 300_000;
 const OBJECTS: u32 = 20_000;
-/// A crawler comes so often, and reads so much in a row.
+/// A crawler starts every `CRAWL_EVERY` requests, and reads `CRAWL` objects in a row.
 const CRAWL_EVERY: u64 = 60_000;
 const CRAWL: u64 = 10_000;
 

@@ -11,12 +11,12 @@ use crate::cdn::trace::{By, Contender, Curves, Format, Log, Reader, Report, Take
 use crate::log_file;
 use lab_kit::web::real::Post;
 
-/// So many requests are kept: with what belongs to them, and a cache, about 400 MB.
+/// The maximum number of requests in memory. With their objects and one cache, they take about 400 MB.
 const REQUESTS_MAX: usize = 1 << 24;
 /// After how many bytes the panel learns how much is read.
 const TOLD_EVERY: u64 = 4_000_000;
 
-/// Reads and measures a log. The order is a file and its format; without a file, the sample is read.
+/// Reads and measures a log. The job is a file and its format; without a file, the sample is read.
 pub fn work(order: JsValue, post: Post) {
     let order: Array = order.unchecked_into();
     let file = order.get(0).dyn_into::<Blob>().ok();
