@@ -9,7 +9,7 @@ use clap::Args;
 use command_kit::links::print_linked;
 use command_kit::output::bad_input;
 use labs_network::chat::journal::Journal as Lines;
-use labs_network::chat::judge::{Checker, MemberState, Sentence, Verdict, Violation, judge};
+use labs_network::chat::judge::{Checker, MemberState, Report, Verdict, Violation, judge};
 use labs_network::chat::replay;
 
 /// Check the journal of a real chat against the model and its properties.
@@ -37,12 +37,12 @@ impl Journal {
             bad_input(format!("{} cannot be read: {error}", self.file.display()))
         })?;
         let journal = Lines::read(&text).map_err(bad_input)?;
-        let sentence = judge(&journal);
+        let report = judge(&journal);
         let steps = if self.steps { steps(&journal) } else { String::new() };
         let played =
             replay::address(&journal).map(|address| format!("replay it in the lab: {address}\n"));
-        print_linked(&(steps + &verdict(&sentence)? + &played.unwrap_or_default()))?;
-        Ok(if sentence.holds() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+        print_linked(&(steps + &verdict(&report)? + &played.unwrap_or_default()))?;
+        Ok(if report.holds() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
     }
 }
 
@@ -69,16 +69,16 @@ fn standing(standing: MemberState) -> String {
     format!("{member} has received all up to {heard}{waits}{away}")
 }
 
-fn verdict(sentence: &Sentence) -> Result<String, std::fmt::Error> {
-    let mut text = format!("consistent lines: {}\n", sentence.lines);
+fn verdict(report: &Report) -> Result<String, std::fmt::Error> {
+    let mut text = format!("consistent lines: {}\n", report.lines);
     let at = |Violation { line, member, why }: &Violation| {
         format!("at line {line} member {member} {why}")
     };
-    if let Some(wrong) = &sentence.refused {
+    if let Some(wrong) = &report.refused {
         writeln!(text, "not consistent: {}", at(wrong))?;
     }
     writeln!(text, "properties:")?;
-    for (law, verdict) in &sentence.laws {
+    for (law, verdict) in &report.laws {
         match verdict {
             Verdict::Holds => writeln!(text, "  holds     {law}")?,
             Verdict::Open(why) => writeln!(text, "  open      {law}: {why}")?,

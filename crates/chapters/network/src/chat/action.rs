@@ -29,7 +29,7 @@ const PENDING: usize = 4;
 
 impl Chat {
     /// Whether this can be done now.
-    pub(super) fn can(&self, state: &State, action: Action) -> bool {
+    pub(super) fn is_enabled(&self, state: &State, action: Action) -> bool {
         let person = |who: PersonId| state.people.get(usize::from(who));
         let server = |number: ServerNo| state.servers.get(usize::from(number));
         match action {
@@ -50,12 +50,12 @@ impl Chat {
     }
 
     /// Everything that can be done now, in a fixed order.
-    pub(super) fn menu(&self, state: &State, out: &mut Vec<Action>) {
+    pub(super) fn enabled_actions(&self, state: &State, out: &mut Vec<Action>) {
         let of_people = [Action::Say, Action::Cut, Action::Slow, Action::Quicken];
         let of_servers = [Action::Crash, Action::Restart, Action::Part, Action::Mend];
-        let of_people = of_people.iter().flat_map(|deed| state.everybody().map(deed));
-        let of_servers = of_servers.iter().flat_map(|deed| state.server_numbers().map(deed));
-        out.extend(of_people.chain(of_servers).filter(|action| self.can(state, *action)));
+        let of_people = of_people.iter().flat_map(|variant| state.everybody().map(variant));
+        let of_servers = of_servers.iter().flat_map(|variant| state.server_numbers().map(variant));
+        out.extend(of_people.chain(of_servers).filter(|action| self.is_enabled(state, *action)));
     }
 }
 

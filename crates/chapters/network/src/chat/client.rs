@@ -7,65 +7,76 @@ use kernel::{Cx, Delay, Draw, Span};
 use super::fact::Fact;
 use super::member::Delivery;
 use super::message::{ClientMessage, Event, ServerMessage};
-use super::model::{COMES_LATE, Chat, Mistake, PATIENCE, Policy, WHERE, WIRE};
+use super::model::{
+    Chat, LATE_STREAM, LATENCY_STREAM, Mistake, Policy, RECONNECT_STREAM, SERVER_STREAM,
+};
 use super::outbox::Outbox;
 use super::room::{Entry, Position, Resumed, Submission};
 use super::state::{Link, Name, PersonId, Seen, ServerNo, Stage, State, Text, VIEW, name};
 
 impl Chat {
     /// A person sends a message.
-    pub(super) fn speak(&self, state: &mut State, who: PersonId, cx: &mut Cx<'_, Chat>) {
+    pub(super) fn send_text(&self, state: &mut State, who: PersonId, cx: &mut Cx<'_, Chat>) {
         state.time += u32::from(self.mistake == Mistake::ByTime);
         let time = state.time;
         let person = state.person_mut(who);
         person.said += 1;
-        let word = Text { nth: person.said, time };
+        let text = Text { nth: person.said, time };
         let since = person.member.heard();
-        let mine = person.member.say(word).mine;
+        let mine = person.member.say(text).mine;
         let link = person.link.as_ref().filter(|link| link.is_in).map(|link| link.server);
-        cx.record(|now| state.notes.0.note((who, word.nth), now));
-        cx.tell(Fact::Said((who, word.nth)));
+        cx.record(|now| state.notes.0.note((who, text.nth), now));
+        cx.tell(Fact::Said((who, text.nth)));
         if let Some(server) = link {
-            let say = Submission { who: who.into(), mine, since: Some(since), said: word };
-            self.ask(who, server, ClientMessage::Say(say), cx);
+            let submission = Submission { who: who.into(), mine, since: Some(since), said: text };
+            self.send_request(who, server, ClientMessage::Say(submission), cx);
         }
     }
 
-    fn ask(&self, who: PersonId, server: ServerNo, ask: ClientMessage, cx: &mut Cx<'_, Chat>) {
-        let wait = self.travels(cx);
-        cx.after(wait, Event::Up(who, server, ask));
+    fn send_request(
+        &self,
+        who: PersonId,
+        server: ServerNo,
+        request: ClientMessage,
+        cx: &mut Cx<'_, Chat>,
+    ) {
+        let wait = self.network_delay(cx);
+        cx.after(wait, Event::Up(who, server, request));
     }
 
     /// How long a message is on its way.
-    pub(super) fn travels(&self, cx: &mut Cx<'_, Chat>) -> kernel::Wait {
+    pub(super) fn network_delay(&self, cx: &mut Cx<'_, Chat>) -> kernel::Wait {
         let least = self.latency;
-        cx.delay(Draw::next(WIRE), Delay::Between(least, Span::micros(least.as_micros() * 3 / 2)))
+        cx.delay(
+            Draw::next(LATENCY_STREAM),
+            Delay::Between(least, Span::micros(least.as_micros() * 3 / 2)),
+        )
     }
 
     /// A person’s connection is lost, with the messages on it. They will reconnect.
-    pub(super) fn cut(&self, state: &mut State, who: PersonId, cx: &mut Cx<'_, Chat>) {
+    pub(super) fn disconnect(&self, state: &mut State, who: PersonId, cx: &mut Cx<'_, Chat>) {
         if state.person_mut(who).link.take().is_none() {
             return;
         }
-        let said = RefCell::new(Vec::new());
+        let in_flight = RefCell::new(Vec::new());
         cx.cancel_where(|event| {
-            if let Event::Up(_, server, ClientMessage::Say(say)) = event
+            if let Event::Up(_, server, ClientMessage::Say(submission)) = event
                 && event.is_with(who)
             {
-                said.borrow_mut().push((*server, say.clone()));
+                in_flight.borrow_mut().push((*server, submission.clone()));
             }
             event.is_with(who)
         });
         let mut late = Vec::new();
-        for (server, say) in said.into_inner() {
+        for (server, submission) in in_flight.into_inner() {
             // A connection keeps the order of its messages, and breaks somewhere in it.
             let is_up = state.server(server).is_up();
-            if !is_up || !cx.chance(Draw::next(COMES_LATE), 1, 4) {
+            if !is_up || !cx.chance(Draw::next(LATE_STREAM), 1, 4) {
                 break;
             }
-            late.push((who, say.said.nth));
-            let wait = self.travels(cx);
-            cx.after(wait, Event::Late(who, server, say));
+            late.push((who, submission.said.nth));
+            let wait = self.network_delay(cx);
+            cx.after(wait, Event::Late(who, server, submission));
         }
         if self.policy == Policy::AtMostOnce {
             self.give_up(state, who, &late, cx);
@@ -74,8 +85,8 @@ impl Chat {
     }
 
     pub(super) fn connect_later(&self, who: PersonId, cx: &mut Cx<'_, Chat>) {
-        let patience = Delay::Between(Span::millis(500), Span::millis(1_500));
-        let wait = cx.delay(Draw::next(PATIENCE), patience);
+        let backoff = Delay::Between(Span::millis(500), Span::millis(1_500));
+        let wait = cx.delay(Draw::next(RECONNECT_STREAM), backoff);
         cx.after_once(wait, Event::Connect(who));
     }
 
@@ -99,7 +110,8 @@ impl Chat {
         if up.is_empty() || state.person(who).link.is_some() {
             return;
         }
-        let which = if up.len() > 1 { cx.choose(Draw::next(WHERE), up.len() as u32) } else { 0 };
+        let which =
+            if up.len() > 1 { cx.choose(Draw::next(SERVER_STREAM), up.len() as u32) } else { 0 };
         let server = up[which as usize];
         let person = state.person_mut(who);
         person.link = Some(Link {
@@ -111,37 +123,38 @@ impl Chat {
         });
         let (after, time) = (person.member.heard(), person.seen.back().map_or(0, |seen| seen.time));
         cx.tell(Fact::Connected(who, server));
-        self.ask(who, server, ClientMessage::Join(after, time), cx);
+        self.send_request(who, server, ClientMessage::Join(after, time), cx);
     }
 
     /// A person reads what a server has sent.
-    pub(super) fn read(
+    pub(super) fn on_server_message(
         &self,
         state: &mut State,
         who: PersonId,
-        tell: ServerMessage,
+        message: ServerMessage,
         cx: &mut Cx<'_, Chat>,
     ) {
-        let is_alone = self.mistake == Mistake::Unordered && matches!(tell, ServerMessage::Said(_));
-        if let Some(link) = state.person_mut(who).link.as_mut().filter(|_| !is_alone) {
+        let is_unordered =
+            self.mistake == Mistake::Unordered && matches!(message, ServerMessage::Said(_));
+        if let Some(link) = state.person_mut(who).link.as_mut().filter(|_| !is_unordered) {
             link.flying -= 1;
         }
-        match tell {
+        match message {
             ServerMessage::Welcome { resumed, from, past, end } => {
-                self.come_in(state, who, (resumed, from), &past, end, cx);
+                self.on_welcome(state, who, (resumed, from), &past, end, cx);
             }
-            ServerMessage::Said(entry) => self.hear(state, who, &entry, cx),
+            ServerMessage::Said(entry) => self.receive(state, who, &entry, cx),
             ServerMessage::Stored(mine, at) => self.acknowledge(state, who, mine, at, cx),
             ServerMessage::Unknown(mine) => {
                 state.person_mut(who).member.over(mine);
             }
         }
-        self.send_on(state, who, cx);
+        self.flush(state, who, cx);
     }
 
     /// A person is in the room again: they receive what they have missed, and resend what may have
     /// been lost.
-    fn come_in(
+    fn on_welcome(
         &self,
         state: &mut State,
         who: PersonId,
@@ -162,13 +175,13 @@ impl Chat {
             person.since = from.seq;
             state.notes.0.history.warn(who, from.seq);
         }
-        past.iter().for_each(|entry| self.hear(state, who, entry, cx));
+        past.iter().for_each(|entry| self.receive(state, who, entry, cx));
         let lacks = state.lacks(who, end);
         cx.tell(Fact::Resumed { who, missed: past.len() as u32, lacks });
-        self.say_again(state, who, cx);
+        self.resend_pending(state, who, cx);
     }
 
-    fn say_again(&self, state: &mut State, who: PersonId, cx: &mut Cx<'_, Chat>) {
+    fn resend_pending(&self, state: &mut State, who: PersonId, cx: &mut Cx<'_, Chat>) {
         let person = state.person_mut(who);
         let Some(server) = person.link.as_ref().map(|link| link.server) else { return };
         let pending: Vec<_> = person.member.pending().cloned().collect();
@@ -180,13 +193,19 @@ impl Chat {
                 (mine, since) = (member.say(pending.said).mine, None);
             }
             cx.tell(Fact::SaidAgain((who, pending.said.nth)));
-            let say = Submission { who: who.into(), mine, since, said: pending.said };
-            self.ask(who, server, ClientMessage::Say(say), cx);
+            let submission = Submission { who: who.into(), mine, since, said: pending.said };
+            self.send_request(who, server, ClientMessage::Say(submission), cx);
         }
     }
 
     /// A message reaches a person.
-    fn hear(&self, state: &mut State, who: PersonId, entry: &Entry<Text>, cx: &mut Cx<'_, Chat>) {
+    fn receive(
+        &self,
+        state: &mut State,
+        who: PersonId,
+        entry: &Entry<Text>,
+        cx: &mut Cx<'_, Chat>,
+    ) {
         let person = state.person_mut(who);
         if self.is_naive() {
             person.member.joined(Resumed::Whole, entry.at);
@@ -194,7 +213,7 @@ impl Chat {
             match person.member.hear(entry.at) {
                 Delivery::Next => {}
                 Delivery::Again => return,
-                Delivery::Gap => return self.cut(state, who, cx),
+                Delivery::Gap => return self.disconnect(state, who, cx),
             }
         }
         let name = name(entry);

@@ -6,7 +6,7 @@ use super::fact::Fact;
 use super::message::Event;
 use super::model::Chat;
 use super::state::{State, name};
-use super::words::{person, room, server, word};
+use super::words::{person, room, server, short_name};
 
 pub(super) fn figures(state: &State) -> Vec<Figure> {
     let figure =
@@ -79,8 +79,8 @@ pub(super) fn outline(state: &State) -> Vec<Row> {
         if let Some(room) = room(state, one.room) {
             row("is in", room);
         }
-        row("sees", list(one.seen.iter().map(|seen| word(seen.name)).collect()));
-        let pending = one.member.pending().map(|pending| word((who, pending.said.nth)));
+        row("sees", list(one.seen.iter().map(|seen| short_name(seen.name)).collect()));
+        let pending = one.member.pending().map(|pending| short_name((who, pending.said.nth)));
         row("not acknowledged", list(pending.collect()));
         row(
             "connected to",
@@ -99,12 +99,12 @@ pub(super) fn outline(state: &State) -> Vec<Row> {
         let mut row = |key: &str, value: String| rows.push(Row::new(server(number), key, value));
         let heard = one.rooms.iter().map(|hosted| hosted.room.tail().seq.to_string());
         row("has messages up to", heard.collect::<Vec<_>>().join(" and "));
-        row("has to store", list(one.waiting().map(word).collect()));
+        row("has to store", list(one.waiting().map(short_name).collect()));
     }
     let store = if state.servers.len() > 1 { "the log" } else { "the disk" };
     for (number, log) in state.room_numbers().zip(&state.logs) {
         let room = room(state, number).map_or(String::new(), |room| format!("{room} "));
-        let entries = log.entries.iter().map(|entry| word(name(entry))).collect();
+        let entries = log.entries.iter().map(|entry| short_name(name(entry))).collect();
         rows.push(Row::new(store, format!("{room}ends with"), list(entries)));
     }
     rows

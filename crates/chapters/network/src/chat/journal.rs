@@ -153,14 +153,14 @@ impl Journal {
 impl Line {
     /// The line without its member.
     pub fn text(&self) -> String {
-        let place = |at: Position| format!("{} {}", at.seq, at.id);
+        let position_text = |at: Position| format!("{} {}", at.seq, at.id);
         match *self {
             Line::Joined { who, resumed, from, past } => {
-                format!("joined {who} {} {} {past}", word(resumed), place(from))
+                format!("joined {who} {} {} {past}", word(resumed), position_text(from))
             }
             Line::Said { mine } => format!("said {mine}"),
-            Line::Stored { mine, at } => format!("stored {mine} {}", place(at)),
-            Line::Heard { at, who } => format!("heard {} {who}", place(at)),
+            Line::Stored { mine, at } => format!("stored {mine} {}", position_text(at)),
+            Line::Heard { at, who } => format!("heard {} {who}", position_text(at)),
             Line::Refused { mine } => format!("refused {mine}"),
             Line::Lost => "lost".into(),
             Line::Rested => "rested".into(),
@@ -185,11 +185,11 @@ fn read_line(text: &str) -> Option<(u8, Line)> {
             let resumed = words.next()?;
             let all = [Resumed::Whole, Resumed::Missed, Resumed::Anew];
             let resumed = all.into_iter().find(|one| word(*one) == resumed)?;
-            Line::Joined { who, resumed, from: place(&mut words)?, past: next(&mut words)? }
+            Line::Joined { who, resumed, from: read_position(&mut words)?, past: next(&mut words)? }
         }
         "said" => Line::Said { mine: next(&mut words)? },
-        "stored" => Line::Stored { mine: next(&mut words)?, at: place(&mut words)? },
-        "heard" => Line::Heard { at: place(&mut words)?, who: next(&mut words)? },
+        "stored" => Line::Stored { mine: next(&mut words)?, at: read_position(&mut words)? },
+        "heard" => Line::Heard { at: read_position(&mut words)?, who: next(&mut words)? },
         "refused" => Line::Refused { mine: next(&mut words)? },
         "lost" => Line::Lost,
         "rested" => Line::Rested,
@@ -202,7 +202,7 @@ fn next<T: FromStr>(words: &mut SplitWhitespace<'_>) -> Option<T> {
     words.next()?.parse().ok()
 }
 
-fn place(words: &mut SplitWhitespace<'_>) -> Option<Position> {
+fn read_position(words: &mut SplitWhitespace<'_>) -> Option<Position> {
     Some(Position { seq: next(words)?, id: next(words)? })
 }
 
@@ -215,23 +215,23 @@ mod of_protocol {
     impl Journal {
         /// Records what a member has sent, where it matters. A journal is about one room, and
         /// leaves out messages for others.
-        pub fn asked(&mut self, member: u8, ask: &Ask) {
-            if let Ask::Say { mine, .. } = ask {
+        pub fn asked(&mut self, member: u8, request: &Ask) {
+            if let Ask::Say { mine, .. } = request {
                 self.note(member, Line::Said { mine: *mine });
             }
         }
 
         /// Records what a member has received, where it matters, before the member processes it: so
         /// a duplicate is there twice.
-        pub fn told(&mut self, member: u8, tell: &Tell) {
-            match tell {
+        pub fn told(&mut self, member: u8, message: &Tell) {
+            match message {
                 Tell::Welcome(welcome) => {
                     let past = u32::try_from(welcome.past.len()).unwrap_or(u32::MAX);
                     let (who, resumed, from) = (welcome.who, welcome.resumed, welcome.from);
                     self.note(member, Line::Joined { who, resumed, from, past });
-                    self.heard(member, &welcome.past);
+                    self.record_deliveries(member, &welcome.past);
                 }
-                Tell::Said { said, .. } => self.heard(member, said),
+                Tell::Said { said, .. } => self.record_deliveries(member, said),
                 Tell::Stored { mine, at, .. } => {
                     self.note(member, Line::Stored { mine: *mine, at: *at });
                 }
@@ -242,7 +242,7 @@ mod of_protocol {
             }
         }
 
-        fn heard(&mut self, member: u8, said: &[Said]) {
+        fn record_deliveries(&mut self, member: u8, said: &[Said]) {
             for said in said {
                 self.note(member, Line::Heard { at: said.at(), who: said.who });
             }

@@ -8,19 +8,19 @@
 //! A line that only a faulty server causes breaks a law. A journal holds no texts, so a message
 //! that is resent with a new number is a different message here.
 
-mod seat;
+mod tracked_member;
 
 use super::journal::{Journal, Line};
 use super::laws;
 use super::member::Delivery;
 use super::room::{Position, Resumed};
 use ids::written::Id;
-use seat::{Gap, Seat};
 use std::collections::BTreeMap;
+use tracked_member::{Gap, TrackedMember};
 
 /// What the model says of a journal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sentence {
+pub struct Report {
     /// How many lines can have happened: all of them, or those before the refused one.
     pub lines: u64,
     /// The first line that cannot have happened.
@@ -51,7 +51,7 @@ pub struct Violation {
     pub why: String,
 }
 
-impl Sentence {
+impl Report {
     /// Whether all of it can have happened, and no law is broken.
     pub fn holds(&self) -> bool {
         self.refused.is_none()
@@ -73,11 +73,11 @@ pub struct MemberState {
 }
 
 /// Judges a journal.
-pub fn judge(journal: &Journal) -> Sentence {
-    let mut court = Checker::default();
+pub fn judge(journal: &Journal) -> Report {
+    let mut checker = Checker::default();
     // What follows a line that cannot have happened is not judged.
-    let _ = journal.lines().iter().all(|(member, line)| court.hear(*member, *line));
-    court.sentence()
+    let _ = journal.lines().iter().all(|(member, line)| checker.hear(*member, *line));
+    checker.sentence()
 }
 
 /// A journal that is judged line by line: what is known of the room, and of the members that the page
@@ -88,18 +88,18 @@ pub struct Checker {
     line: u64,
     refused: Option<Violation>,
     /// The messages in the stream, by their numbers.
-    stream: BTreeMap<u64, Place>,
-    seats: BTreeMap<u8, Seat>,
+    stream: BTreeMap<u64, StreamEntry>,
+    members: BTreeMap<u8, TrackedMember>,
     broken: BTreeMap<&'static str, Violation>,
     has_rested: bool,
 }
 
 /// What is known of a position in the stream.
-struct Place {
+struct StreamEntry {
     id: Id,
     who: Id,
     /// Whether it was acknowledged.
-    is_promised: bool,
+    is_acknowledged: bool,
 }
 
 impl Checker {
@@ -107,7 +107,7 @@ impl Checker {
     /// then.
     pub fn hear(&mut self, member: u8, line: Line) -> bool {
         self.line += 1;
-        if let Err(why) = self.admit(member, line) {
+        if let Err(why) = self.apply(member, line) {
             self.refused = Some(Violation { line: self.line, member, why });
         }
         self.refused.is_none()
@@ -115,21 +115,21 @@ impl Checker {
 
     /// The current state of each member.
     pub fn standings(&self) -> impl Iterator<Item = MemberState> {
-        self.seats.iter().map(|(member, seat)| MemberState {
+        self.members.iter().map(|(member, tracked)| MemberState {
             member: *member,
-            is_in: seat.is_in,
-            heard: seat.member.heard().seq,
-            waits: seat.waits(),
+            is_in: tracked.is_in,
+            heard: tracked.member.heard().seq,
+            waits: tracked.waits(),
         })
     }
 
     /// The verdict.
-    pub fn sentence(mut self) -> Sentence {
-        self.settle();
+    pub fn sentence(mut self) -> Report {
+        self.report_open_gaps();
         let Checker { line, refused, mut broken, has_rested, .. } = self;
         let verdict = |law: &'static str| {
             let verdict = match broken.remove(law) {
-                Some(wrong) => Verdict::Broken(wrong),
+                Some(violation) => Verdict::Broken(violation),
                 None if law == laws::ALL_HEARD && !has_rested => {
                     Verdict::Open("the room never came to rest while it was recorded")
                 }
@@ -138,50 +138,50 @@ impl Checker {
             (law, verdict)
         };
         let lines = line - u64::from(refused.is_some());
-        Sentence { lines, refused, laws: laws::PROMISES.into_iter().map(verdict).collect() }
+        Report { lines, refused, laws: laws::PROMISES.into_iter().map(verdict).collect() }
     }
 
     /// Takes a line as the next step.
-    fn admit(&mut self, member: u8, line: Line) -> Result<(), String> {
+    fn apply(&mut self, member: u8, line: Line) -> Result<(), String> {
         if line == Line::Rested {
-            self.rest();
+            self.on_quiet();
             return Ok(());
         }
-        let seat = self.seats.entry(member).or_default();
-        let who = seat.who.filter(|_| seat.is_in);
+        let tracked = self.members.entry(member).or_default();
+        let who = tracked.who.filter(|_| tracked.is_in);
         match (line, who) {
             (Line::Joined { who, resumed, from, past }, _) => {
-                let heard = seat.enter(who, from, past)?;
-                self.settle();
+                let heard = tracked.join(who, from, past)?;
+                self.report_open_gaps();
                 self.resume(member, heard, resumed, from);
             }
             // An attempt to connect may fail, too.
-            (Line::Lost, _) => seat.is_in = false,
+            (Line::Lost, _) => tracked.is_in = false,
             (_, None) => {
                 return Err("is not in the room, so it cannot send or receive there".into());
             }
-            (Line::Said { mine }, _) => seat.say(mine),
+            (Line::Said { mine }, _) => tracked.on_send(mine),
             (Line::Stored { mine, at }, Some(who)) => {
-                let before = seat.store(mine, at)?;
+                let before = tracked.store(mine, at)?;
                 if let Some(before) = before.filter(|before| *before != at) {
                     let (before, now) = (before.seq, at.seq);
                     let why = format!("has its message {mine} stored twice, at {before} and {now}");
-                    self.breaks(laws::NO_DOUBLE, member, why);
+                    self.violate(laws::NO_DOUBLE, member, why);
                 }
-                self.stand(member, at, who, true);
+                self.check_position(member, at, who, true);
             }
             (Line::Heard { at, who }, _) => {
-                seat.recognise(at, who)?;
-                self.come(member, at);
-                self.stand(member, at, who, false);
+                tracked.recognise(at, who)?;
+                self.on_delivery(member, at);
+                self.check_position(member, at, who, false);
             }
-            (Line::Refused { mine }, _) => seat.refuse(mine)?,
+            (Line::Refused { mine }, _) => tracked.refuse(mine)?,
             (Line::Rested, _) => {}
         }
-        let seat = self.seats.entry(member).or_default();
-        if seat.unclaimed.len() > seat.open {
+        let tracked = self.members.entry(member).or_default();
+        if tracked.unclaimed.len() > tracked.open {
             let why = "receives more messages of its own than it has sent".into();
-            self.breaks(laws::NO_DOUBLE, member, why);
+            self.violate(laws::NO_DOUBLE, member, why);
         }
         Ok(())
     }
@@ -189,19 +189,19 @@ impl Checker {
     /// A member resumes in the room where the server says. It had received everything up to
     /// `heard`, or nothing if this is the first time.
     fn resume(&mut self, member: u8, heard: Option<Position>, resumed: Resumed, from: Position) {
-        self.seats.entry(member).or_default().member.joined(resumed, from);
+        self.members.entry(member).or_default().member.joined(resumed, from);
         let Some(heard) = heard else { return };
         match resumed {
             Resumed::Whole if from != heard => {
                 let (from, heard) = (from.seq, heard.seq);
                 let why =
                     format!("resumes after message {from}, but had received all up to {heard}");
-                self.breaks(laws::NO_GAP, member, why);
+                self.violate(laws::NO_GAP, member, why);
             }
             Resumed::Anew => {
                 let seq = heard.seq;
                 let why = format!("returns to a room that has lost message {seq} since");
-                self.breaks(laws::NO_LOSS, member, why);
+                self.violate(laws::NO_LOSS, member, why);
                 // The positions of the other stream have to be learnt again.
                 self.stream.clear();
             }
@@ -210,100 +210,105 @@ impl Checker {
     }
 
     /// A message has reached a member that is in the room.
-    fn come(&mut self, member: u8, at: Position) {
+    fn on_delivery(&mut self, member: u8, at: Position) {
         let line = self.line;
-        let seat = self.seats.entry(member).or_default();
-        let heard = seat.member.heard().seq;
+        let tracked = self.members.entry(member).or_default();
+        let heard = tracked.member.heard().seq;
         let seq = at.seq;
-        match seat.member.hear(at) {
+        match tracked.member.hear(at) {
             Delivery::Next => {}
             Delivery::Gap => {
                 let gap = Gap { after: heard, before: seq, missing: seq - heard - 1, line };
                 // A client would join again; this one is judged from here on.
-                seat.member.joined(Resumed::Missed, at);
-                let earlier = seat.gap.replace(gap);
-                self.miss(member, earlier);
+                tracked.member.joined(Resumed::Missed, at);
+                let earlier = tracked.gap.replace(gap);
+                self.report_gap(member, earlier);
             }
             Delivery::Again => {
                 let is_late = |gap: &&mut Gap| (gap.after + 1..gap.before).contains(&seq);
-                if let Some(gap) = seat.gap.as_mut().filter(is_late) {
+                if let Some(gap) = tracked.gap.as_mut().filter(is_late) {
                     gap.missing -= 1;
-                    seat.gap.take_if(|gap| gap.missing == 0);
+                    tracked.gap.take_if(|gap| gap.missing == 0);
                     let why = format!("receives message {seq} after message {heard}");
-                    self.breaks(laws::SAME_ORDER, member, why);
+                    self.violate(laws::SAME_ORDER, member, why);
                 } else {
                     let why =
                         format!("receives message {seq} again, though it has all up to {heard}");
-                    self.breaks(laws::NO_DOUBLE, member, why);
+                    self.violate(laws::NO_DOUBLE, member, why);
                 }
             }
         }
     }
 
     /// Messages that have not arrived by now will not arrive.
-    fn settle(&mut self) {
-        let gaps: Vec<_> =
-            self.seats.iter_mut().map(|(member, seat)| (*member, seat.gap.take())).collect();
-        gaps.into_iter().for_each(|(member, gap)| self.miss(member, gap));
+    fn report_open_gaps(&mut self) {
+        let gaps: Vec<_> = self
+            .members
+            .iter_mut()
+            .map(|(member, tracked)| (*member, tracked.gap.take()))
+            .collect();
+        gaps.into_iter().for_each(|(member, gap)| self.report_gap(member, gap));
     }
 
-    fn miss(&mut self, member: u8, gap: Option<Gap>) {
+    fn report_gap(&mut self, member: u8, gap: Option<Gap>) {
         let Some(Gap { after, before, line, .. }) = gap else { return };
         let why =
             format!("receives message {before} right after {after}: a message between is missing");
-        self.breaks_at(line, laws::NO_GAP, member, why);
+        self.violate_at(line, laws::NO_GAP, member, why);
     }
 
     /// Records which message a member found at a position, and checks it against what is known of that position.
-    fn stand(&mut self, member: u8, at: Position, who: Id, is_promised: bool) {
-        let place = self.stream.entry(at.seq).or_insert(Place { id: at.id, who, is_promised });
-        let is_same = (place.id, place.who) == (at.id, who);
-        place.is_promised |= is_promised;
+    fn check_position(&mut self, member: u8, at: Position, who: Id, is_acknowledged: bool) {
+        let entry =
+            self.stream.entry(at.seq).or_insert(StreamEntry { id: at.id, who, is_acknowledged });
+        let is_same = (entry.id, entry.who) == (at.id, who);
+        entry.is_acknowledged |= is_acknowledged;
         if is_same {
             return;
         }
         let seq = at.seq;
-        if place.is_promised {
+        if entry.is_acknowledged {
             let why = format!("finds another message at {seq} than the one acknowledged there");
-            self.breaks(laws::NO_LOSS, member, why);
+            self.violate(laws::NO_LOSS, member, why);
         } else {
             let why = format!("receives another message at {seq} than another member");
-            self.breaks(laws::SAME_ORDER, member, why);
+            self.violate(laws::SAME_ORDER, member, why);
         }
     }
 
     /// Everything that was on its way to those who are in the room has arrived.
-    fn rest(&mut self) {
-        self.settle();
-        let mut inside = self.seats.iter().filter(|(_, seat)| seat.is_in).peekable();
-        if inside.peek().is_none() || inside.clone().any(|(_, seat)| seat.waits() > 0) {
+    fn on_quiet(&mut self) {
+        self.report_open_gaps();
+        let mut inside = self.members.iter().filter(|(_, tracked)| tracked.is_in).peekable();
+        if inside.peek().is_none() || inside.clone().any(|(_, tracked)| tracked.waits() > 0) {
             return;
         }
         self.has_rested = true;
         let Some(&last) = self.stream.keys().next_back() else { return };
-        let behind = inside.find(|(_, seat)| seat.member.heard().seq < last);
-        if let Some((&member, seat)) = behind {
-            let heard = seat.member.heard().seq;
+        let behind = inside.find(|(_, tracked)| tracked.member.heard().seq < last);
+        if let Some((&member, tracked)) = behind {
+            let heard = tracked.member.heard().seq;
             let why = format!("has received messages only up to {heard}, but {last} is stored");
-            self.breaks(laws::ALL_HEARD, member, why);
+            self.violate(laws::ALL_HEARD, member, why);
         }
     }
 
-    fn breaks(&mut self, law: &'static str, member: u8, why: String) {
-        self.breaks_at(self.line, law, member, why);
+    fn violate(&mut self, law: &'static str, member: u8, why: String) {
+        self.violate_at(self.line, law, member, why);
     }
 
-    fn breaks_at(&mut self, line: u64, law: &'static str, member: u8, why: String) {
-        let wrong = self.broken.entry(law).or_insert(Violation { line, member, why: why.clone() });
-        if line < wrong.line {
-            *wrong = Violation { line, member, why };
+    fn violate_at(&mut self, line: u64, law: &'static str, member: u8, why: String) {
+        let violation =
+            self.broken.entry(law).or_insert(Violation { line, member, why: why.clone() });
+        if line < violation.line {
+            *violation = Violation { line, member, why };
         }
     }
 }
 
 // The released names.
 #[doc(hidden)]
-pub use self::{Checker as Court, MemberState as Standing, Violation as Wrong};
+pub use self::{Checker as Court, MemberState as Standing, Report as Sentence, Violation as Wrong};
 
 #[cfg(test)]
 mod tests;

@@ -6,7 +6,7 @@ use super::fact::Fact;
 use super::message::Event;
 use super::model::Chat;
 use super::state::{Name, PersonId, State};
-use super::words::{person, word};
+use super::words::{person, short_name};
 
 /// Two members never receive two messages in different orders.
 pub const SAME_ORDER: &str = "Everyone in a room sees messages in the same order";
@@ -33,7 +33,7 @@ pub(super) const LAWS: &[Law<Chat>] = &[
     Law::always_told(NO_DOUBLE, no_double),
     Law::always(NO_LOSS, no_loss),
     Law::always_told(NO_GAP, no_gap),
-    Law::at_rest(ALL_HEARD, all_heard),
+    Law::at_rest(ALL_HEARD, all_delivered),
     Law::always_told(WITHIN, within),
     Law::at_rest("In the end no client waits for an acknowledgement", nobody_waits),
     Law::sometimes_told("Everyone sees a message from another person", |_, state: &State, _| {
@@ -62,7 +62,7 @@ fn seen(is_seen: bool) -> Holds {
 }
 
 /// The messages that people have just received.
-fn heard(facts: &[Fact]) -> impl Iterator<Item = (PersonId, Name, bool)> {
+fn deliveries(facts: &[Fact]) -> impl Iterator<Item = (PersonId, Name, bool)> {
     facts.iter().filter_map(|fact| match fact {
         Fact::Heard { who, name, is_double, .. } => Some((*who, *name, *is_double)),
         _ => None,
@@ -70,7 +70,7 @@ fn heard(facts: &[Fact]) -> impl Iterator<Item = (PersonId, Name, bool)> {
 }
 
 fn same_order(_: &Chat, state: &State, facts: &[Fact]) -> Holds {
-    for (who, name, _) in heard(facts).filter(|heard| !heard.2) {
+    for (who, name, _) in deliveries(facts).filter(|delivery| !delivery.2) {
         let others = state.everybody().filter(|other| *other != who);
         for other in others.filter(|other| state.has_received(*other, name)) {
             let mut later = state.received(other).take_while(|seen| *seen != name);
@@ -79,7 +79,7 @@ fn same_order(_: &Chat, state: &State, facts: &[Fact]) -> Holds {
             };
             if let Some(swapped) = later.find(is_swapped) {
                 let (one, two) = (person(who), person(other));
-                let (first, second) = (word(swapped), word(name));
+                let (first, second) = (short_name(swapped), short_name(name));
                 return Err(format!(
                     "{one} sees {first} before {second}, {two} sees {second} first"
                 )
@@ -97,19 +97,24 @@ fn comes_before(state: &State, who: PersonId, first: Name, second: Name) -> bool
 }
 
 fn no_double(_: &Chat, _: &State, facts: &[Fact]) -> Holds {
-    match heard(facts).find(|heard| heard.2) {
-        Some((who, name, _)) => Err(format!("{} sees {} twice", person(who), word(name)).into()),
+    match deliveries(facts).find(|delivery| delivery.2) {
+        Some((who, name, _)) => {
+            Err(format!("{} sees {} twice", person(who), short_name(name)).into())
+        }
         None => Ok(()),
     }
 }
 
 fn within(_: &Chat, state: &State, facts: &[Fact]) -> Holds {
-    let is_strange =
+    let is_other_room =
         |who: PersonId, name: Name| state.person(who).room != state.person(name.0).room;
-    match heard(facts).find(|(who, name, _)| is_strange(*who, *name)) {
+    match deliveries(facts).find(|(who, name, _)| is_other_room(*who, *name)) {
         Some((who, name, _)) => {
-            let text =
-                format!("{} sees {}, which was sent in another room", person(who), word(name));
+            let text = format!(
+                "{} sees {}, which was sent in another room",
+                person(who),
+                short_name(name)
+            );
             Err(text.into())
         }
         None => Ok(()),
@@ -120,8 +125,11 @@ fn no_loss(_: &Chat, state: &State, _: &Bag<'_, Event>) -> Holds {
     match state.notes.0.history.unstored.iter().find(|name| !state.waits(**name)) {
         Some(name) => {
             let author = person(name.0);
-            Err(format!("the server acknowledged {} to {author} and then lost it", word(*name))
-                .into())
+            Err(format!(
+                "the server acknowledged {} to {author} and then lost it",
+                short_name(*name)
+            )
+            .into())
         }
         None => Ok(()),
     }
@@ -133,7 +141,7 @@ fn no_gap(_: &Chat, _: &State, facts: &[Fact]) -> Holds {
             let text = format!(
                 "{} reconnects and is not told that {} is missing",
                 person(*who),
-                word(*name)
+                short_name(*name)
             );
             return Err(text.into());
         }
@@ -141,15 +149,16 @@ fn no_gap(_: &Chat, _: &State, facts: &[Fact]) -> Holds {
     Ok(())
 }
 
-fn all_heard(_: &Chat, state: &State, _: &Bag<'_, Event>) -> Holds {
+fn all_delivered(_: &Chat, state: &State, _: &Bag<'_, Event>) -> Holds {
     for who in state.everybody() {
         if let Some(name) = state.lacks(who, state.log(who).tail().seq) {
-            return Err(format!("{} never sees {}", person(who), word(name)).into());
+            return Err(format!("{} never sees {}", person(who), short_name(name)).into());
         }
     }
     match state.notes.0.history.unstored.first() {
         Some(name) => {
-            Err(format!("the server acknowledged {}, but never stored it", word(*name)).into())
+            Err(format!("the server acknowledged {}, but never stored it", short_name(*name))
+                .into())
         }
         None => Ok(()),
     }
@@ -158,7 +167,7 @@ fn all_heard(_: &Chat, state: &State, _: &Bag<'_, Event>) -> Holds {
 fn nobody_waits(_: &Chat, state: &State, _: &Bag<'_, Event>) -> Holds {
     for who in state.everybody() {
         if let Some(pending) = state.person(who).member.pending().next() {
-            let name = word((who, pending.said.nth));
+            let name = short_name((who, pending.said.nth));
             return Err(format!("{} never gets an answer about {name}", person(who)).into());
         }
     }

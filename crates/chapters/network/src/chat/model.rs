@@ -30,19 +30,19 @@ pub const PARTS: Budget = Budget(Budget::FIRST + 3);
 pub const SLOWED: Budget = Budget(Budget::FIRST + 4);
 
 /// The random stream for latencies.
-pub(super) const WIRE: u8 = 0;
+pub(super) const LATENCY_STREAM: u8 = 0;
 /// The random stream for whether and when the next message is sent.
-const NEXT: u8 = 1;
+const ARRIVAL_STREAM: u8 = 1;
 /// The random stream for the author of the next message.
-const WHO: u8 = 2;
+const AUTHOR_STREAM: u8 = 2;
 /// The random stream for the server that a client connects to.
-pub(super) const WHERE: u8 = 3;
+pub(super) const SERVER_STREAM: u8 = 3;
 /// The random stream for the delay before a reconnect.
-pub(super) const PATIENCE: u8 = 4;
+pub(super) const RECONNECT_STREAM: u8 = 4;
 /// The random stream for whether a batch in flight reaches the store despite a crash or a partition.
-pub(super) const LANDS: u8 = 5;
+pub(super) const COMMIT_STREAM: u8 = 5;
 /// The random stream for whether a message on a broken connection still reaches the server.
-pub(super) const COMES_LATE: u8 = 6;
+pub(super) const LATE_STREAM: u8 = 6;
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -106,12 +106,12 @@ impl Chat {
         matches!(self.mistake, Mistake::ByTime | Mistake::Unordered)
     }
 
-    pub(super) fn space(&self) -> Space {
+    pub(super) fn queue_limit(&self) -> Space {
         Space { frames: self.outbox, bytes: u32::MAX }
     }
 
     /// A server that has just started and read the logs.
-    pub(super) fn open(&self, logs: &[Log]) -> Server {
+    pub(super) fn start_server(&self, logs: &[Log]) -> Server {
         let host = |log: &Log| {
             let mut room = Room::new(Retention { entries: self.hold, bytes: u32::MAX }, log.floor);
             for entry in &log.entries {
@@ -142,7 +142,7 @@ impl Chat {
         };
         State {
             people: (0..self.people).map(person).collect(),
-            servers: (0..self.servers).map(|_| self.open(&logs)).collect(),
+            servers: (0..self.servers).map(|_| self.start_server(&logs)).collect(),
             logs,
             time: 0,
             promised: Vec::new(),
@@ -150,16 +150,16 @@ impl Chat {
         }
     }
 
-    fn on_speak(&self, state: &mut State, cx: &mut Cx<'_, Chat>) {
-        if !cx.fault(MESSAGES, Draw::next(NEXT), 1, 1) {
+    fn on_random_message(&self, state: &mut State, cx: &mut Cx<'_, Chat>) {
+        if !cx.fault(MESSAGES, Draw::next(ARRIVAL_STREAM), 1, 1) {
             return;
         }
-        let who = cx.choose(Draw::next(WHO), u32::from(self.people)) as PersonId;
-        if self.can(state, Action::Say(who)) {
-            self.speak(state, who, cx);
+        let who = cx.choose(Draw::next(AUTHOR_STREAM), u32::from(self.people)) as PersonId;
+        if self.is_enabled(state, Action::Say(who)) {
+            self.send_text(state, who, cx);
         }
         let mean = Span::micros(10_000_000 / u64::from(self.talk_per_10_s.max(1)));
-        let gap = cx.delay(Draw::next(NEXT), Delay::Exponential { mean, most: mean * 4 });
+        let gap = cx.delay(Draw::next(ARRIVAL_STREAM), Delay::Exponential { mean, most: mean * 4 });
         cx.after(gap, Event::Speak);
     }
 
@@ -204,17 +204,17 @@ impl Model for Chat {
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Chat>) {
         match event {
-            Event::Speak => self.on_speak(state, cx),
+            Event::Speak => self.on_random_message(state, cx),
             Event::Connect(who) => self.connect(state, who, cx),
-            Event::Up(who, server, ask) => self.asked(state, who, server, ask, cx),
-            Event::Late(who, server, say) => {
+            Event::Up(who, server, request) => self.on_request(state, who, server, request, cx),
+            Event::Late(who, server, submission) => {
                 // Once a client has joined again, the server listens to its new connection alone.
                 let link = state.person(who).link.as_ref().filter(|link| link.server == server);
                 if link.is_none_or(|link| link.stage == Stage::Knocks) {
-                    self.take(state, who, server, say, cx);
+                    self.submit(state, who, server, submission, cx);
                 }
             }
-            Event::Down(who, _, tell) => self.read(state, who, tell, cx),
+            Event::Down(who, _, message) => self.on_server_message(state, who, message, cx),
             Event::Append(server, room, _) => self.append(state, server, room, cx),
             Event::News(server, room, entries, is_answer) => {
                 if let Some(hosted) = state.server_mut(server).hosted(room).filter(|_| is_answer) {
@@ -227,10 +227,10 @@ impl Model for Chat {
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Chat>) {
         match action {
-            Action::Say(who) => self.speak(state, who, cx),
+            Action::Say(who) => self.send_text(state, who, cx),
             Action::Cut(who) => {
                 cx.tell(Fact::Cut(who));
-                self.cut(state, who, cx);
+                self.disconnect(state, who, cx);
             }
             Action::Slow(who) => {
                 state.person_mut(who).is_slow = true;
@@ -239,21 +239,21 @@ impl Model for Chat {
             Action::Quicken(who) => {
                 state.person_mut(who).is_slow = false;
                 cx.tell(Fact::Quickened(who));
-                self.send_on(state, who, cx);
+                self.flush(state, who, cx);
             }
             Action::Crash(server) => self.crash(state, server, cx),
             Action::Restart(server) => self.restart(state, server, cx),
-            Action::Part(server) => self.part(state, server, cx),
-            Action::Mend(server) => self.mend(state, server, cx),
+            Action::Part(server) => self.partition(state, server, cx),
+            Action::Mend(server) => self.heal_partition(state, server, cx),
         }
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
-        self.menu(state, out);
+        self.enabled_actions(state, out);
     }
 
     fn accepts(&self, state: &State, action: &Action) -> bool {
-        self.can(state, *action)
+        self.is_enabled(state, *action)
     }
 
     fn price(&self, action: &Action) -> Option<Budget> {
@@ -281,7 +281,7 @@ impl Model for Chat {
     }
 
     fn lane(&self, event: &Event) -> Option<Lane> {
-        if self.goes_alone(event) { None } else { event.lane() }
+        if self.is_unordered(event) { None } else { event.lane() }
     }
 
     fn calm(&self, state: &State) -> bool {
@@ -336,7 +336,7 @@ impl Model for Chat {
 
 impl Chat {
     /// Whether a message travels to its reader separately.
-    pub(super) fn goes_alone(&self, event: &Event) -> bool {
+    pub(super) fn is_unordered(&self, event: &Event) -> bool {
         self.mistake == Mistake::Unordered
             && matches!(event, Event::Down(_, _, ServerMessage::Said(_)))
     }

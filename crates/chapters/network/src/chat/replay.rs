@@ -18,7 +18,7 @@ use super::state::PersonId;
 use ids::written::Id;
 
 /// At most so many of the latest actions are repeated; an address has no room for many more.
-const DEEDS: usize = 100;
+const ACTIONS_MAX: usize = 100;
 /// The most people that a replay has: first the page's members, then others who send messages.
 const PEOPLE: usize = 4;
 /// The delay of an action that follows another closely.
@@ -29,13 +29,13 @@ const STEPS: u64 = 10_000;
 /// The address of a run in which the people of the model do what the members did, at its start;
 /// `None` where nobody did anything.
 pub fn address(journal: &Journal) -> Option<String> {
-    let Script { cast, deeds, .. } = Script::of(journal);
-    let deeds = &deeds[deeds.len().saturating_sub(DEEDS)..];
-    if deeds.is_empty() {
+    let Script { people, actions, .. } = Script::of(journal);
+    let actions = &actions[actions.len().saturating_sub(ACTIONS_MAX)..];
+    if actions.is_empty() {
         return None;
     }
     let value = |knob: &Knob| match knob.key {
-        "people" => cast.len().max(2) as i64,
+        "people" => people.len().max(2) as i64,
         "servers" => 1,
         "talk" => 0,
         _ => knob.default,
@@ -43,7 +43,7 @@ pub fn address(journal: &Journal) -> Option<String> {
     let recipe = Recipe { knobs: KNOBS.iter().map(value).collect(), seed: 1, ..Recipe::default() };
     let world = World::new(Chat::of(&recipe.knobs).ok()?, recipe.seed, Nature::default());
     let mut run = Run::new(Box::new(world), recipe);
-    for (action, is_settled) in deeds {
+    for (action, is_settled) in actions {
         let soon = run.playhead().at + SOON;
         run.advance(if *is_settled { Time::END } else { soon }, STEPS);
         let deed = Deed::Say(action.write().into());
@@ -62,13 +62,13 @@ pub fn address(journal: &Journal) -> Option<String> {
 #[derive(Default)]
 struct Script {
     /// The members that the people of the model stand for.
-    cast: Vec<Id>,
+    people: Vec<Id>,
     /// Their actions, and whether everything on its way had arrived before.
-    deeds: Vec<(Action, bool)>,
+    actions: Vec<(Action, bool)>,
     /// The members of the page, and the last line by which they came into the room.
     members: BTreeMap<u8, (Id, usize)>,
     /// The messages that members have sent, by their own numbers.
-    said: BTreeSet<(u8, u64)>,
+    sent: BTreeSet<(u8, u64)>,
     /// Those that were not acknowledged.
     pending: BTreeSet<(u8, u64)>,
     /// Members that are disconnected, and will be back.
@@ -76,7 +76,7 @@ struct Script {
     /// So many of the next messages came with a welcome: they were sent before it.
     past: u32,
     /// The position of the latest message that any member has received.
-    heard: u64,
+    last_offset: u64,
 }
 
 impl Script {
@@ -102,7 +102,7 @@ impl Script {
             }
             Line::Said { mine } => {
                 // People of the model resend a message by themselves.
-                if self.said.insert((member, mine)) {
+                if self.sent.insert((member, mine)) {
                     self.done_by(member, Action::Say);
                     self.pending.insert((member, mine));
                 }
@@ -112,12 +112,12 @@ impl Script {
             }
             Line::Heard { at, who } => {
                 // The messages of the first welcome are older than the session.
-                let is_older = self.deeds.is_empty() && self.past > 0;
+                let is_older = self.actions.is_empty() && self.past > 0;
                 let is_known = self.members.values().any(|(member, _)| *member == who);
-                if at.seq > self.heard && !is_older && !is_known {
-                    self.deed(who, Action::Say);
+                if at.seq > self.last_offset && !is_older && !is_known {
+                    self.push_action(who, Action::Say);
                 }
-                self.heard = self.heard.max(at.seq);
+                self.last_offset = self.last_offset.max(at.seq);
                 self.past = self.past.saturating_sub(1);
             }
             Line::Lost => {
@@ -132,23 +132,23 @@ impl Script {
 
     fn done_by(&mut self, member: u8, action: fn(PersonId) -> Action) {
         if let Some((who, _)) = self.members.get(&member) {
-            self.deed(*who, action);
+            self.push_action(*who, action);
         }
     }
 
-    fn deed(&mut self, who: Id, action: fn(PersonId) -> Action) {
+    fn push_action(&mut self, who: Id, action: fn(PersonId) -> Action) {
         if let Some(person) = self.person(who) {
             let is_settled = self.pending.is_empty() && self.away.is_empty() && self.past == 0;
-            self.deeds.push((action(person), is_settled));
+            self.actions.push((action(person), is_settled));
         }
     }
 
     /// The person of the model who stands for a member, where there is room for one.
     fn person(&mut self, who: Id) -> Option<PersonId> {
-        if !self.cast.contains(&who) && self.cast.len() < PEOPLE {
-            self.cast.push(who);
+        if !self.people.contains(&who) && self.people.len() < PEOPLE {
+            self.people.push(who);
         }
-        self.cast.iter().position(|other| *other == who).map(|nth| nth as PersonId)
+        self.people.iter().position(|other| *other == who).map(|nth| nth as PersonId)
     }
 }
 
@@ -159,15 +159,15 @@ mod tests {
     fn script(session: &str) -> Vec<(String, bool)> {
         let text = format!("# faultline chat journal 1\n{session}");
         let script = Script::of(&Journal::read(&text).unwrap());
-        script.deeds.iter().map(|(action, is_settled)| (action.write(), *is_settled)).collect()
+        script.actions.iter().map(|(action, is_settled)| (action.write(), *is_settled)).collect()
     }
 
-    fn told(deeds: &[(&str, bool)]) -> Vec<(String, bool)> {
-        deeds.iter().map(|(text, is_settled)| ((*text).to_owned(), *is_settled)).collect()
+    fn owned(actions: &[(&str, bool)]) -> Vec<(String, bool)> {
+        actions.iter().map(|(text, is_settled)| ((*text).to_owned(), *is_settled)).collect()
     }
 
     #[test]
-    fn hands_follow_each_other_as_they_did() {
+    fn actions_keep_their_order() {
         let session = "\
             0 joined 7 whole 3 103 1\n\
             0 heard 4 104 9\n\
@@ -195,11 +195,11 @@ mod tests {
             ("say 3", false),
             ("cut 1", true),
         ];
-        assert_eq!(script(session), told(&expected));
+        assert_eq!(script(session), owned(&expected));
     }
 
     #[test]
-    fn what_is_said_again_is_said_once_and_a_fifth_finds_no_room() {
+    fn a_resend_is_replayed_once_and_a_fifth_person_is_left_out() {
         let session = "\
             0 joined 7 whole 0 0 0\n\
             0 said 1\n\
@@ -209,7 +209,7 @@ mod tests {
             0 heard 3 103 3\n\
             0 heard 4 104 4\n";
         let expected = ["say 1", "say 2", "say 3", "say 4"].map(|text| (text, text == "say 1"));
-        assert_eq!(script(session), told(&expected));
+        assert_eq!(script(session), owned(&expected));
         assert!(script("0 joined 7 whole 0 0 0\n0 rested\n").is_empty());
     }
 }

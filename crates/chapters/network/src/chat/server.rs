@@ -5,7 +5,7 @@ use kernel::{Cx, Delay, Draw, Span, Wait};
 
 use super::fact::Fact;
 use super::message::{ClientMessage, Event, ServerMessage};
-use super::model::{Chat, LANDS, Mistake, WIRE};
+use super::model::{COMMIT_STREAM, Chat, LATENCY_STREAM, Mistake};
 use super::room::{Entry, LearnOutcome, Position, Resumed, Submission, SubmitOutcome};
 use super::state::{Batch, Name, PersonId, RoomNo, ServerNo, Stage, State, Text, name};
 use ids::written::Id;
@@ -13,20 +13,20 @@ use ids::written::Id;
 /// How many messages may be in flight to a client. Further messages wait in its send queue.
 const WINDOW: u8 = 3;
 /// How long a slow reader takes for each message.
-const SLOWLY: Span = Span::millis(2_500);
+const SLOW_READ_TIME: Span = Span::millis(2_500);
 
 impl Chat {
     /// A request of a client arrives.
-    pub(super) fn asked(
+    pub(super) fn on_request(
         &self,
         state: &mut State,
         who: PersonId,
         server: ServerNo,
-        ask: ClientMessage,
+        request: ClientMessage,
         cx: &mut Cx<'_, Chat>,
     ) {
-        match ask {
-            ClientMessage::Say(say) => self.take(state, who, server, say, cx),
+        match request {
+            ClientMessage::Say(submission) => self.submit(state, who, server, submission, cx),
             ClientMessage::Join(after, time) => {
                 let number = state.person(who).room;
                 let room = state.server(server).room(number);
@@ -36,7 +36,7 @@ impl Chat {
                     self.set_stage(state, who, Stage::Waits(after));
                     self.store(state, server, number, cx);
                 } else {
-                    self.let_in(state, who, server, (after, time), cx);
+                    self.admit(state, who, server, (after, time), cx);
                 }
             }
         }
@@ -49,7 +49,7 @@ impl Chat {
     }
 
     /// Sends a person what they have missed. From here on they receive what is stored.
-    fn let_in(
+    fn admit(
         &self,
         state: &mut State,
         who: PersonId,
@@ -60,26 +60,26 @@ impl Chat {
         let Some(room) = state.server(server).room(state.person(who).room) else { return };
         let end = room.tail().seq;
         let (resumed, from, past) = if self.mistake == Mistake::ByTime {
-            let younger = room.held().filter(|entry| entry.said.time > time);
-            (Resumed::Whole, after, younger.cloned().collect())
+            let newer = room.held().filter(|entry| entry.said.time > time);
+            (Resumed::Whole, after, newer.cloned().collect())
         } else {
             let (resumed, from, past) = room.welcome(Some(after), 0);
             (resumed, from, past.cloned().collect())
         };
         self.set_stage(state, who, Stage::Member);
-        self.tell(state, who, ServerMessage::Welcome { resumed, from, past, end }, cx);
+        self.enqueue(state, who, ServerMessage::Welcome { resumed, from, past, end }, cx);
     }
 
     /// A server takes a person's message.
-    pub(super) fn take(
+    pub(super) fn submit(
         &self,
         state: &mut State,
         who: PersonId,
         server: ServerNo,
-        say: Submission<Text>,
+        submission: Submission<Text>,
         cx: &mut Cx<'_, Chat>,
     ) {
-        let (mine, name) = (say.mine, (who, say.said.nth));
+        let (mine, name) = (submission.mine, (who, submission.said.nth));
         let number = state.person(who).room;
         let Some(hosted) = state.server_mut(server).hosted(number) else { return };
         let room = &mut hosted.room;
@@ -87,7 +87,7 @@ impl Chat {
         // it gave before, but nobody has received that message.
         let id = (mine << 16 | u64::from(who) << 8 | u64::from(server)) + 1;
         let waited = room.waits();
-        match room.take(say, Id::new(id)) {
+        match room.take(submission, Id::new(id)) {
             SubmitOutcome::Waits if room.waits() == waited => {
                 cx.tell(Fact::Recognised(server, name))
             }
@@ -95,17 +95,17 @@ impl Chat {
                 if self.mistake == Mistake::HastyAcknowledgement {
                     let seq = room.tail().seq + room.waits() as u64;
                     let at = Position { seq, id: Id::new(id) };
-                    self.tell(state, who, ServerMessage::Stored(mine, at), cx);
+                    self.enqueue(state, who, ServerMessage::Stored(mine, at), cx);
                 }
                 self.store(state, server, number, cx);
             }
             SubmitOutcome::Stored(at) => {
                 cx.tell(Fact::Recognised(server, name));
-                self.tell(state, who, ServerMessage::Stored(mine, at), cx);
+                self.enqueue(state, who, ServerMessage::Stored(mine, at), cx);
             }
             SubmitOutcome::Unknown => {
                 cx.tell(Fact::Unknown(server, name));
-                self.tell(state, who, ServerMessage::Unknown(mine), cx);
+                self.enqueue(state, who, ServerMessage::Unknown(mine), cx);
             }
         }
     }
@@ -129,14 +129,17 @@ impl Chat {
         let Some(hosted) = state.server_mut(number).hosted(room) else { return };
         let count = hosted.room.waits() as u32;
         hosted.storing = Some(Batch { after: hosted.room.tail(), count });
-        let wait = self.stores(cx);
+        let wait = self.storage_delay(cx);
         cx.after(wait, Event::Append(number, room, count));
     }
 
     /// The time of a disk write, or the one-way latency to the shared log.
-    fn stores(&self, cx: &mut Cx<'_, Chat>) -> Wait {
+    fn storage_delay(&self, cx: &mut Cx<'_, Chat>) -> Wait {
         let least = self.storing;
-        cx.delay(Draw::next(WIRE), Delay::Between(least, Span::micros(least.as_micros() * 3 / 2)))
+        cx.delay(
+            Draw::next(LATENCY_STREAM),
+            Delay::Between(least, Span::micros(least.as_micros() * 3 / 2)),
+        )
     }
 
     /// A batch has reached the store, which accepts it if the stream ends where the server thinks.
@@ -153,7 +156,7 @@ impl Chat {
             // The disk and the server are one machine: nothing comes between them but a crash.
             hosted.storing = None;
         }
-        let taken = self.land(state, number, room, batch, cx);
+        let taken = self.commit_batch(state, number, room, batch, cx);
         let entries = taken.unwrap_or_else(|| {
             cx.tell(Fact::Overtaken(number));
             state.logs[usize::from(room)].after(batch.after).cloned().collect()
@@ -161,14 +164,14 @@ impl Chat {
         if self.servers == 1 {
             self.learn(state, number, room, &entries, cx);
         } else {
-            let wait = self.stores(cx);
+            let wait = self.storage_delay(cx);
             cx.after(wait, Event::News(number, room, entries, true));
         }
     }
 
     /// Appends a batch to the log and informs the other server, or does nothing if the stream has
     /// grown since the batch was made.
-    fn land(
+    fn commit_batch(
         &self,
         state: &mut State,
         number: ServerNo,
@@ -190,10 +193,10 @@ impl Chat {
         }
         self.trim(state, room);
         let others = state.server_numbers().filter(|other| *other != number);
-        let hears =
+        let is_reachable =
             |other: &ServerNo| state.server(*other).is_up() && state.server(*other).is_linked;
-        for other in others.filter(hears).filter(|_| !entries.is_empty()) {
-            let wait = self.stores(cx);
+        for other in others.filter(is_reachable).filter(|_| !entries.is_empty()) {
+            let wait = self.storage_delay(cx);
             cx.after(wait, Event::News(other, room, entries.clone(), false));
         }
         Some(entries)
@@ -224,7 +227,7 @@ impl Chat {
         for entry in entries {
             let Some(hosted) = state.server_mut(number).hosted(room) else { return };
             if hosted.room.learn(entry.clone()) == LearnOutcome::Next {
-                self.tell_all(state, number, room, entry, cx);
+                self.broadcast(state, number, room, entry, cx);
             }
         }
         for who in state.everybody() {
@@ -235,13 +238,13 @@ impl Chat {
                 && link.server == number
                 && known.is_some_and(|known| !known.is_behind(after))
             {
-                self.let_in(state, who, number, (after, 0), cx);
+                self.admit(state, who, number, (after, 0), cx);
             }
         }
         self.store(state, number, room, cx);
     }
 
-    fn tell_all(
+    fn broadcast(
         &self,
         state: &mut State,
         number: ServerNo,
@@ -254,38 +257,45 @@ impl Chat {
             let is_there = person.room == room || self.mistake == Mistake::EveryRoom;
             let link = person.link.as_ref().filter(|_| is_there);
             if link.is_some_and(|link| link.server == number && link.stage == Stage::Member) {
-                self.tell(state, who, ServerMessage::Said(entry.clone()), cx);
+                self.enqueue(state, who, ServerMessage::Said(entry.clone()), cx);
             }
         }
     }
 
     /// Puts a message into a person’s send queue. If it is full, the person is disconnected.
-    fn tell(&self, state: &mut State, who: PersonId, tell: ServerMessage, cx: &mut Cx<'_, Chat>) {
+    fn enqueue(
+        &self,
+        state: &mut State,
+        who: PersonId,
+        message: ServerMessage,
+        cx: &mut Cx<'_, Chat>,
+    ) {
         let Some(link) = &mut state.person_mut(who).link else { return };
-        if self.mistake == Mistake::Unordered && matches!(tell, ServerMessage::Said(_)) {
+        if self.mistake == Mistake::Unordered && matches!(message, ServerMessage::Said(_)) {
             let server = link.server;
-            let ways = Delay::Between(self.latency, self.latency * 6);
-            let wait = cx.delay(Draw::next(WIRE), ways);
-            cx.after(wait, Event::Down(who, server, tell));
-        } else if link.outbox.put(tell, 1, self.space()) {
-            self.send_on(state, who, cx);
+            let latency = Delay::Between(self.latency, self.latency * 6);
+            let wait = cx.delay(Draw::next(LATENCY_STREAM), latency);
+            cx.after(wait, Event::Down(who, server, message));
+        } else if link.outbox.put(message, 1, self.queue_limit()) {
+            self.flush(state, who, cx);
         } else {
             cx.tell(Fact::TooSlow(who));
-            self.cut(state, who, cx);
+            self.disconnect(state, who, cx);
         }
     }
 
     /// Sends what is queued for a person, as far as the wire takes it.
-    pub(super) fn send_on(&self, state: &mut State, who: PersonId, cx: &mut Cx<'_, Chat>) {
+    pub(super) fn flush(&self, state: &mut State, who: PersonId, cx: &mut Cx<'_, Chat>) {
         let person = state.person_mut(who);
         let Some(link) = &mut person.link else { return };
-        let (window, slowly) = if person.is_slow { (1, SLOWLY) } else { (WINDOW, Span::ZERO) };
+        let (window, read_time) =
+            if person.is_slow { (1, SLOW_READ_TIME) } else { (WINDOW, Span::ZERO) };
         while link.flying < window
-            && let Some(tell) = link.outbox.next(|_| 1)
+            && let Some(message) = link.outbox.next(|_| 1)
         {
             link.flying += 1;
-            let wait = self.travels(cx) + slowly;
-            cx.after(wait, Event::Down(who, link.server, tell));
+            let wait = self.network_delay(cx) + read_time;
+            cx.after(wait, Event::Down(who, link.server, message));
         }
     }
 
@@ -293,7 +303,7 @@ impl Chat {
     /// may have got there.
     pub(super) fn crash(&self, state: &mut State, number: ServerNo, cx: &mut Cx<'_, Chat>) {
         cx.tell(Fact::Crashed(number));
-        self.lose_store(state, number, cx);
+        self.drop_store_messages(state, number, cx);
         let waiting: Vec<Name> = state.server(number).waiting().collect();
         state.server_mut(number).rooms.clear();
         let is_pending = |state: &State, (who, nth): Name| {
@@ -309,12 +319,12 @@ impl Chat {
             }
         }
         cx.cancel_where(|event| matches!(event, Event::Late(_, server, _) if *server == number));
-        let guests: Vec<PersonId> = state.guests(number).collect();
-        guests.into_iter().for_each(|who| self.cut(state, who, cx));
+        let clients: Vec<PersonId> = state.guests(number).collect();
+        clients.into_iter().for_each(|who| self.disconnect(state, who, cx));
     }
 
     /// Drops the messages between a server and the store. A batch in flight may still be appended.
-    fn lose_store(&self, state: &mut State, number: ServerNo, cx: &mut Cx<'_, Chat>) {
+    fn drop_store_messages(&self, state: &mut State, number: ServerNo, cx: &mut Cx<'_, Chat>) {
         for room in state.room_numbers() {
             let had_batch = cx.cancel_where(|event| match event {
                 Event::Append(server, of, count) => (*server, *of) == (number, room) && *count > 0,
@@ -322,9 +332,9 @@ impl Chat {
             });
             let batch = state.server_mut(number).hosted(room).and_then(|it| it.storing.take());
             if let Some(batch) = batch.filter(|_| had_batch > 0)
-                && cx.chance(Draw::next(LANDS), 1, 2)
+                && cx.chance(Draw::next(COMMIT_STREAM), 1, 2)
             {
-                self.land(state, number, room, batch, cx);
+                self.commit_batch(state, number, room, batch, cx);
             }
         }
         cx.cancel_where(|event| event.is_of_store(number));
@@ -332,7 +342,7 @@ impl Chat {
 
     /// A server starts, and reads the stream before it lets anybody in.
     pub(super) fn restart(&self, state: &mut State, number: ServerNo, cx: &mut Cx<'_, Chat>) {
-        *state.server_mut(number) = self.open(&state.logs);
+        *state.server_mut(number) = self.start_server(&state.logs);
         cx.tell(Fact::Restarted(number));
         for who in state.everybody() {
             if state.person(who).link.is_none() {
@@ -342,14 +352,19 @@ impl Chat {
     }
 
     /// A server cannot reach the shared log any more.
-    pub(super) fn part(&self, state: &mut State, number: ServerNo, cx: &mut Cx<'_, Chat>) {
+    pub(super) fn partition(&self, state: &mut State, number: ServerNo, cx: &mut Cx<'_, Chat>) {
         cx.tell(Fact::Parted(number));
         state.server_mut(number).is_linked = false;
-        self.lose_store(state, number, cx);
+        self.drop_store_messages(state, number, cx);
     }
 
     /// A server reaches the log again, and asks what is newer.
-    pub(super) fn mend(&self, state: &mut State, number: ServerNo, cx: &mut Cx<'_, Chat>) {
+    pub(super) fn heal_partition(
+        &self,
+        state: &mut State,
+        number: ServerNo,
+        cx: &mut Cx<'_, Chat>,
+    ) {
         cx.tell(Fact::Mended(number));
         state.server_mut(number).is_linked = true;
         state.room_numbers().for_each(|room| self.send_batch(state, number, room, cx));

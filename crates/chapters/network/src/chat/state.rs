@@ -21,7 +21,7 @@ pub type RoomNo = u8;
 /// How many of the latest messages a person has in view.
 pub const VIEW: usize = 12;
 /// For how many messages the time of sending is remembered.
-const UNDER_WAY: usize = 64;
+const SEND_TIMES_MAX: usize = 64;
 
 /// Stands for the text of a message. A resend has the same value, whatever its message id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -61,7 +61,7 @@ pub struct State {
     /// Messages that were acknowledged, and are not stored.
     pub promised: Vec<Name>,
     /// What is kept for figures and laws alone.
-    pub notes: Aside<Notes>,
+    pub notes: Aside<Observations>,
 }
 
 /// A person in a room.
@@ -158,24 +158,24 @@ pub struct Log {
 
 /// Send times and old messages. Only figures and properties read them.
 #[derive(Clone, Debug, Default)]
-pub struct Notes {
-    said: VecDeque<(Name, Time)>,
+pub struct Observations {
+    sent: VecDeque<(Name, Time)>,
     pub(super) history: History,
 }
 
-impl Notes {
+impl Observations {
     /// Remembers when a message was sent.
     pub fn note(&mut self, name: Name, now: Time) {
-        if self.said.len() == UNDER_WAY {
-            self.said.pop_front();
+        if self.sent.len() == SEND_TIMES_MAX {
+            self.sent.pop_front();
         }
-        self.said.push_back((name, now));
+        self.sent.push_back((name, now));
     }
 
     /// How long ago it was sent; `None` where that is forgotten.
     pub fn since(&self, name: Name, now: Time) -> Option<Span> {
-        let said = self.said.iter().rev().find(|(other, _)| *other == name)?;
-        Some(now.since(said.1))
+        let sent = self.sent.iter().rev().find(|(other, _)| *other == name)?;
+        Some(now.since(sent.1))
     }
 }
 
@@ -294,4 +294,4 @@ impl State {
 
 // The released names.
 #[doc(hidden)]
-pub use self::{PersonId as Who, Text as Word};
+pub use self::{Observations as Notes, PersonId as Who, Text as Word};

@@ -16,7 +16,7 @@ pub fn person(who: PersonId) -> &'static str {
 }
 
 /// What a message is called: its author’s initial, and which of theirs it is.
-pub fn word((who, nth): Name) -> String {
+pub fn short_name((who, nth): Name) -> String {
     format!("{}{nth}", &person(who)[..1])
 }
 
@@ -33,24 +33,24 @@ pub fn room(state: &State, number: RoomNo) -> Option<String> {
 pub(super) fn say(fact: &Fact) -> Said {
     let toned = |tone, text| Said { tone, ..Said::plain(text) };
     match *fact {
-        Fact::Said(name) => Said::plain(format!("{} sends {}", person(name.0), word(name))),
+        Fact::Said(name) => Said::plain(format!("{} sends {}", person(name.0), short_name(name))),
         Fact::SaidAgain(name) => {
-            toned(Tone::Wait, format!("{} resends {}", person(name.0), word(name)))
+            toned(Tone::Wait, format!("{} resends {}", person(name.0), short_name(name)))
         }
         Fact::GivenUp(name) => {
-            toned(Tone::Wait, format!("{} will not resend {}", person(name.0), word(name)))
+            toned(Tone::Wait, format!("{} will not resend {}", person(name.0), short_name(name)))
         }
-        Fact::Stored(name) => Said::mark(Tone::Ok, format!("{} is stored", word(name))),
+        Fact::Stored(name) => Said::mark(Tone::Ok, format!("{} is stored", short_name(name))),
         Fact::Recognised(number, name) => Said::mark(
             Tone::Ok,
-            format!("Server {} recognises the duplicate of {}", number + 1, word(name)),
+            format!("Server {} recognises the duplicate of {}", number + 1, short_name(name)),
         ),
         Fact::Unknown(number, name) => Said::mark(
             Tone::Lost,
             format!(
                 "Server {} cannot tell whether {} is a duplicate, and refuses it",
                 number + 1,
-                word(name)
+                short_name(name)
             ),
         ),
         Fact::Overtaken(number) => Said::plain(format!(
@@ -58,16 +58,16 @@ pub(super) fn say(fact: &Fact) -> Said {
             number + 1
         )),
         Fact::Heard { who, name, is_double: true, .. } => {
-            Said::mark(Tone::Lost, format!("{} sees {} twice", person(who), word(name)))
+            Said::mark(Tone::Lost, format!("{} sees {} twice", person(who), short_name(name)))
         }
         Fact::Heard { who, name, .. } => {
-            Said::plain(format!("{} sees {}", person(who), word(name)))
+            Said::plain(format!("{} sees {}", person(who), short_name(name)))
         }
         Fact::Acknowledged(name) => toned(
             Tone::Ok,
-            format!("{} gets the acknowledgement for {}", person(name.0), word(name)),
+            format!("{} gets the acknowledgement for {}", person(name.0), short_name(name)),
         ),
-        Fact::Lost(name) => Said::mark(Tone::Lost, format!("{} is lost", word(name))),
+        Fact::Lost(name) => Said::mark(Tone::Lost, format!("{} is lost", short_name(name))),
         Fact::Cut(who) => Said::mark(Tone::Lost, format!("{} is disconnected", person(who))),
         Fact::TooSlow(who) => {
             Said::mark(Tone::Lost, format!("{} reads too slowly and is disconnected", person(who)))
@@ -85,7 +85,7 @@ pub(super) fn say(fact: &Fact) -> Said {
         ),
         Fact::Resumed { who, lacks: Some(name), .. } => Said::mark(
             Tone::Lost,
-            format!("{} is back, but {} is missing", person(who), word(name)),
+            format!("{} is back, but {} is missing", person(who), short_name(name)),
         ),
         Fact::Resumed { who, missed: 0, .. } => {
             Said::mark(Tone::Ok, format!("{} is back and receives no missed messages", person(who)))
@@ -131,10 +131,10 @@ pub(super) fn caption(event: &Event) -> String {
         Event::Connect(_) => "reconnect".into(),
         Event::Up(_, _, ClientMessage::Join(after, _)) => format!("resume after {}", after.seq),
         Event::Up(who, _, ClientMessage::Say(say)) | Event::Late(who, _, say) => {
-            word((*who, say.said.nth))
+            short_name((*who, say.said.nth))
         }
         Event::Down(_, _, ServerMessage::Welcome { resumed, past, .. }) => {
-            let names: Vec<String> = past.iter().map(|entry| word(name(entry))).collect();
+            let names: Vec<String> = past.iter().map(|entry| short_name(name(entry))).collect();
             match (resumed, names.is_empty()) {
                 (Resumed::Anew, false) => format!("again: {}", names.join(" ")),
                 (Resumed::Anew, true) => "start again".into(),
@@ -142,7 +142,7 @@ pub(super) fn caption(event: &Event) -> String {
                 (_, false) => names.join(" "),
             }
         }
-        Event::Down(_, _, ServerMessage::Said(entry)) => word(name(entry)),
+        Event::Down(_, _, ServerMessage::Said(entry)) => short_name(name(entry)),
         Event::Down(_, _, ServerMessage::Stored(mine, _)) => format!("ack {mine}"),
         Event::Down(_, _, ServerMessage::Unknown(mine)) => format!("unknown {mine}"),
         Event::Append(_, _, 0) => "what’s new?".into(),
@@ -150,7 +150,7 @@ pub(super) fn caption(event: &Event) -> String {
         Event::Append(_, _, count) => format!("store {count} messages"),
         Event::News(_, _, entries, _) if entries.is_empty() => "nothing new".into(),
         Event::News(_, _, entries, _) => {
-            entries.iter().map(|entry| word(name(entry))).collect::<Vec<_>>().join(" ")
+            entries.iter().map(|entry| short_name(name(entry))).collect::<Vec<_>>().join(" ")
         }
     }
 }
@@ -186,7 +186,7 @@ pub(super) fn summary(state: &State) -> String {
     let end: u64 = state.logs.iter().map(|log| log.tail().seq).sum();
     let view = |who: PersonId| {
         let person_ = state.person(who);
-        let latest = person_.seen.iter().rev().take(4).map(|seen| word(seen.name));
+        let latest = person_.seen.iter().rev().take(4).map(|seen| short_name(seen.name));
         let mut latest: Vec<String> = latest.collect();
         latest.reverse();
         let sees = if latest.is_empty() { "nothing yet".into() } else { latest.join(" ") };

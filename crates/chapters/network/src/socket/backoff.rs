@@ -15,13 +15,13 @@ pub struct Backoff {
 impl Backoff {
     /// The longest wait after so many failures in a row, in milliseconds.
     pub fn longest_ms(self, failures: u32) -> u32 {
-        let doubled = 1_u32.checked_shl(failures.saturating_sub(1)).unwrap_or(u32::MAX);
-        self.first_ms.saturating_mul(doubled).min(self.most_ms)
+        let factor = 1_u32.checked_shl(failures.saturating_sub(1)).unwrap_or(u32::MAX);
+        self.first_ms.saturating_mul(factor).min(self.most_ms)
     }
 
     /// The wait after so many failures in a row, in milliseconds. `jitter` is a random number from zero to one.
-    pub fn wait_ms(self, failures: u32, luck: f64) -> u32 {
-        (f64::from(self.longest_ms(failures)) * luck.clamp(0.0, 1.0)) as u32
+    pub fn wait_ms(self, failures: u32, jitter: f64) -> u32 {
+        (f64::from(self.longest_ms(failures)) * jitter.clamp(0.0, 1.0)) as u32
     }
 }
 

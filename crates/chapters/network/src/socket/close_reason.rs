@@ -30,12 +30,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_farewell_says_code_meaning_and_reason() {
-        let farewell = |code, reason: &str| {
+    fn the_words_have_code_meaning_and_reason() {
+        let words_of = |code, reason: &str| {
             CloseReason { code, reason: reason.to_owned(), is_clean: true }.words()
         };
         let words = "1012, service restart, with the reason “back soon”";
-        assert_eq!(farewell(1012, "back soon"), words);
-        assert_eq!(farewell(4711, ""), "4711, defined by the application");
+        assert_eq!(words_of(1012, "back soon"), words);
+        assert_eq!(words_of(4711, ""), "4711, defined by the application");
     }
 }

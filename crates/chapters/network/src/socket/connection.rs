@@ -39,7 +39,7 @@ impl Connection {
             let on = on.clone();
             EventListener::new(&socket, "open", move |_| on.emit(Event::Open))
         };
-        let heard = {
+        let received = {
             let on = on.clone();
             EventListener::new(&socket, "message", move |event| {
                 let data = event.unchecked_ref::<MessageEvent>().data();
@@ -59,7 +59,7 @@ impl Connection {
                 is_clean: event.was_clean(),
             }));
         });
-        Ok(Connection { socket, _listeners: [opened, heard, closed] })
+        Ok(Connection { socket, _listeners: [opened, received, closed] })
     }
 
     /// Sends a text. A connection that is closed reports that by its event, so no error is returned

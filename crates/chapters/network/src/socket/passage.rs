@@ -13,12 +13,12 @@ const COPIED_MS: u32 = 2_000;
 
 /// Says what the user has to do before a page can open an address, before the browser asks. `None`
 /// where both come from the same server under its own address, and nothing has to be done.
-pub fn notice(address: &str, home: &PageOrigin) -> Option<Tag> {
-    let is_beside = !home.beside.is_empty() && is_same_server(address, &home.beside);
-    if is_beside && is_numeric(&home.host) || host(address).is_empty() {
+pub fn notice(address: &str, page_origin: &PageOrigin) -> Option<Tag> {
+    let is_beside = !page_origin.beside.is_empty() && is_same_server(address, &page_origin.beside);
+    if is_beside && is_numeric(&page_origin.host) || host(address).is_empty() {
         return None;
     }
-    let command = ["faultline serve --allow-origin ", &home.origin].concat();
+    let command = ["faultline serve --allow-origin ", &page_origin.origin].concat();
     let origin = tag!(p)
         .text(
             "Any page on the web can open a WebSocket to any server. So Faultline’s server accepts only \
@@ -27,16 +27,16 @@ pub fn notice(address: &str, home: &PageOrigin) -> Option<Tag> {
         .child(tag!(code, class: "command").text(command.clone()))
         .text(" ")
         .child(html! { <CopyButton text={command} /> });
-    let text = tag!(div).child(origin).maybe(permission(address, home));
+    let text = tag!(div).child(origin).maybe(permission(address, page_origin));
     Some(tag!(div, class: "notice passage", role: "note").child(text))
 }
 
 /// Explains the permission that the browser requires before a page from the internet may connect to this machine.
-fn permission(address: &str, home: &PageOrigin) -> Option<Tag> {
-    if !is_loopback(host(address)) || is_loopback(&home.host) {
+fn permission(address: &str, page_origin: &PageOrigin) -> Option<Tag> {
+    if !is_loopback(host(address)) || is_loopback(&page_origin.host) {
         return None;
     }
-    let words = if home.is_secure {
+    let words = if page_origin.is_secure {
         "The server runs on your own machine, and this page does not. Chrome, Edge, related \
          browsers and newer versions of Firefox first ask whether this site may reach this device. \
          Nothing is sent before you allow it, and you can withdraw that in the site’s settings. \
@@ -69,21 +69,21 @@ pub struct CopyProps {
 /// A button that copies a text, and says whether it could.
 #[component]
 pub fn CopyButton(props: &CopyProps) -> Html {
-    let told = use_state(|| None::<(&'static str, Timeout)>);
+    let feedback = use_state(|| None::<(&'static str, Timeout)>);
     let copy = {
-        let (told, text) = (told.clone(), props.text.clone());
+        let (feedback, text) = (feedback.clone(), props.text.clone());
         move |_| {
-            let (told, text) = (told.clone(), text.clone());
+            let (feedback, text) = (feedback.clone(), text.clone());
             wasm_bindgen_futures::spawn_local(async move {
                 let is_copied = clipboard::copy(&text).await;
                 let words = if is_copied { "✓ Copied" } else { "✕ The browser forbids it" };
-                let fade = told.setter();
+                let fade = feedback.setter();
                 let fading = Timeout::new(COPIED_MS, move || fade.set(None));
-                told.set(Some((words, fading)));
+                feedback.set(Some((words, fading)));
             });
         }
     };
-    let label = match &*told {
+    let label = match &*feedback {
         Some((words, _)) => AttrValue::Static(words),
         None => props.label.clone(),
     };

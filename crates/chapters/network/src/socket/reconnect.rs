@@ -6,7 +6,7 @@ use lab_kit::web::browser::random_fraction;
 
 /// A connection that lasts this many milliseconds resets the backoff. One that is accepted and closed at once does not,
 /// or the page would reconnect without a pause.
-const GOOD_MS: f64 = 5_000.0;
+const STABLE_MS: f64 = 5_000.0;
 
 /// The state of a connection.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -25,24 +25,31 @@ pub enum ConnectionState {
 /// happens; late events of an earlier connection are told apart by [`Reconnector::is_current`].
 pub struct Reconnector<C> {
     backoff: Backoff,
-    standing: ConnectionState,
-    line: Option<C>,
+    state: ConnectionState,
+    connection: Option<C>,
     /// Failures in a row.
     failures: u32,
-    call: u32,
-    _again: Option<Timeout>,
+    attempt: u32,
+    _retry_timer: Option<Timeout>,
 }
 
 impl<C> Reconnector<C> {
     /// No connection yet.
     pub fn new(backoff: Backoff) -> Reconnector<C> {
-        let standing = ConnectionState::Off;
-        Reconnector { backoff, standing, line: None, failures: 0, call: 0, _again: None }
+        let state = ConnectionState::Off;
+        Reconnector {
+            backoff,
+            state,
+            connection: None,
+            failures: 0,
+            attempt: 0,
+            _retry_timer: None,
+        }
     }
 
     /// Its state.
     pub fn standing(&self) -> ConnectionState {
-        self.standing
+        self.state
     }
 
     /// How often in a row it has failed.
@@ -52,12 +59,12 @@ impl<C> Reconnector<C> {
 
     /// The connection, once it is open.
     pub fn line(&self) -> Option<&C> {
-        self.line.as_ref().filter(|_| matches!(self.standing, ConnectionState::Up(_)))
+        self.connection.as_ref().filter(|_| matches!(self.state, ConnectionState::Up(_)))
     }
 
     /// Whether this is the number of the present connection.
-    pub fn is_current(&self, call: u32) -> bool {
-        self.call == call
+    pub fn is_current(&self, attempt: u32) -> bool {
+        self.attempt == attempt
     }
 
     /// Opens a new connection in place of the old one. `connect` gets its number.
@@ -65,36 +72,36 @@ impl<C> Reconnector<C> {
     /// # Errors
     /// What `connect` returns; then there is no further attempt.
     pub fn call(&mut self, connect: impl FnOnce(u32) -> Result<C, String>) -> Result<(), String> {
-        self.hang_up();
-        self.line = Some(connect(self.call)?);
-        self.standing = ConnectionState::Calling;
+        self.disconnect();
+        self.connection = Some(connect(self.attempt)?);
+        self.state = ConnectionState::Calling;
         Ok(())
     }
 
     /// The connection is open.
     pub fn opened(&mut self, now_ms: f64) {
-        self.standing = ConnectionState::Up(now_ms);
+        self.state = ConnectionState::Up(now_ms);
     }
 
-    /// The connection is lost; `again` is called when it is time to reconnect.
-    pub fn lost(&mut self, now_ms: f64, again: impl FnOnce() + 'static) {
-        let was_good =
-            matches!(self.standing, ConnectionState::Up(since) if now_ms - since >= GOOD_MS);
-        self.failures = if was_good { 1 } else { self.failures + 1 };
-        self.hang_up();
+    /// The connection is lost; `retry` is called when it is time to reconnect.
+    pub fn lost(&mut self, now_ms: f64, retry: impl FnOnce() + 'static) {
+        let was_stable =
+            matches!(self.state, ConnectionState::Up(since) if now_ms - since >= STABLE_MS);
+        self.failures = if was_stable { 1 } else { self.failures + 1 };
+        self.disconnect();
         let wait_ms = self.backoff.wait_ms(self.failures, random_fraction());
-        self.standing = ConnectionState::Waits(now_ms + f64::from(wait_ms));
-        self._again = Some(Timeout::new(wait_ms, again));
+        self.state = ConnectionState::Waits(now_ms + f64::from(wait_ms));
+        self._retry_timer = Some(Timeout::new(wait_ms, retry));
     }
 
     /// Closes the connection, and stops reconnecting.
     pub fn give_up(&mut self) {
-        self.hang_up();
+        self.disconnect();
         self.failures = 0;
     }
 
-    fn hang_up(&mut self) {
-        (self.line, self._again, self.standing) = (None, None, ConnectionState::Off);
-        self.call += 1;
+    fn disconnect(&mut self) {
+        (self.connection, self._retry_timer, self.state) = (None, None, ConnectionState::Off);
+        self.attempt += 1;
     }
 }

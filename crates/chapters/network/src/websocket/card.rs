@@ -70,7 +70,7 @@ impl Lab for WebSocket {
 
     fn concerns(&self, law: &str) -> bool {
         use super::way::Transport::{Events, LongPolling, Polling, Socket};
-        let has = |way| self.only.is_none_or(|only| only == way);
+        let has = |transport| self.only.is_none_or(|only| only == transport);
         match law {
             laws::POLLING | laws::EMPTY => has(Polling),
             laws::LONG_POLLING => has(LongPolling),

@@ -72,17 +72,17 @@ pub(super) const FORMULAS: &[Formula] = &[
 ];
 
 /// The model, where a transport is shown.
-fn of(knobs: &[i64], way: Transport) -> Result<WebSocket, Cow<'static, str>> {
+fn of(knobs: &[i64], transport: Transport) -> Result<WebSocket, Cow<'static, str>> {
     let model = WebSocket::of(knobs)?;
-    if model.ways().any(|shown| shown == way) {
+    if model.ways().any(|shown| shown == transport) {
         Ok(model)
     } else {
         Err("This transport is not shown.".into())
     }
 }
 
-fn one_way(knobs: &[i64], way: Transport) -> Result<f64, Cow<'static, str>> {
-    of(knobs, way).map(|model| model.latency.as_secs_f64())
+fn one_way(knobs: &[i64], transport: Transport) -> Result<f64, Cow<'static, str>> {
+    of(knobs, transport).map(|model| model.latency.as_secs_f64())
 }
 
 fn polling(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
@@ -95,8 +95,8 @@ fn polling(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
 }
 
 /// The page sends a text at once, unless the answer to its last request is not back.
-fn request(knobs: &[i64], way: Transport) -> Result<f64, Cow<'static, str>> {
-    let model = of(knobs, way)?;
+fn request(knobs: &[i64], transport: Transport) -> Result<f64, Cow<'static, str>> {
+    let model = of(knobs, transport)?;
     if !model.heads.keeps_alive {
         return Err("This formula is only for connections that stay open.".into());
     }
@@ -109,12 +109,12 @@ fn request(knobs: &[i64], way: Transport) -> Result<f64, Cow<'static, str>> {
 /// left on average.
 fn gap(gap: Span, every: Span) -> f64 {
     let (gap, every) = (gap.as_secs_f64(), every.as_secs_f64());
-    let share = gap / (gap + every / grown(gap / every));
+    let share = gap / (gap + every / exp(gap / every));
     share * gap / 2.0
 }
 
 /// e to a power that is not negative, by its series: the library's last bit differs between platforms.
-fn grown(power: f64) -> f64 {
+fn exp(power: f64) -> f64 {
     let (mut sum, mut term) = (1.0, 1.0);
     for nth in 1..100 {
         term *= power / f64::from(nth);

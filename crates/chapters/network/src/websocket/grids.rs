@@ -32,11 +32,11 @@ const fn limits(cuts: u8) -> Purse {
 
 /// The indices of two knobs in the lab's list, which a test compares.
 pub(super) const CURSOR: usize = 4;
-pub(super) const WAY: usize = 8;
+pub(super) const TRANSPORT: usize = 8;
 /// Long polling, among the transports that are shown alone.
 const LONG_POLLING: i64 = 2;
 
-const WAYS: Axis = Axis { knob: "way", values: &[1, LONG_POLLING, 3, 4] };
+const TRANSPORTS: Axis = Axis { knob: "way", values: &[1, LONG_POLLING, 3, 4] };
 const CURSORS: Axis = Axis { knob: "cursor", values: &[0, 1] };
 
 pub(super) const GRIDS: &[Grid] = &[
@@ -47,7 +47,7 @@ pub(super) const GRIDS: &[Grid] = &[
         base: &[],
         limits: limits(1),
         panels: None,
-        rows: WAYS,
+        rows: TRANSPORTS,
         columns: CURSORS,
         claim: Claim {
             text: "no text is lost exactly when the page sends a cursor",
@@ -63,12 +63,12 @@ pub(super) const GRIDS: &[Grid] = &[
         base: &[],
         limits: limits(0),
         panels: None,
-        rows: WAYS,
+        rows: TRANSPORTS,
         columns: CURSORS,
         claim: Claim {
             text: "no text is lost, except by long polling without a cursor",
             source: GAP,
-            holds: |knobs| knobs[CURSOR] == 1 || knobs[WAY] != LONG_POLLING,
+            holds: |knobs| knobs[CURSOR] == 1 || knobs[TRANSPORT] != LONG_POLLING,
             differs: None,
         },
     },

@@ -247,7 +247,7 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
     "news-every words-every latency way",
     &[Work::State("texts for the page", |machine| {
         let frame = kernel::World::<super::WebSocket>::frame(machine, machine.now())?;
-        frame.model.ways().map(|way| frame.state.of(way).down.heard).min()
+        frame.model.ways().map(|transport| frame.state.of(transport).down.heard).min()
     })],
 );
 

@@ -20,27 +20,31 @@ pub(super) const CROSSED: &str = "Page and server send at the same time";
 pub(super) const RESUMED: &str = "A cursor brings back a missed text";
 
 pub(super) const LAWS: &[Law<WebSocket>] = &[
-    Law::always_told(POLLING, |_, _, facts| hears(Transport::Polling, facts)),
-    Law::always_told(LONG_POLLING, |_, _, facts| hears(Transport::LongPolling, facts)),
-    Law::always_told(EVENTS, |_, _, facts| hears(Transport::Events, facts)),
-    Law::always_told(SOCKET, |_, _, facts| hears(Transport::Socket, facts)),
+    Law::always_told(POLLING, |_, _, facts| page_misses_nothing(Transport::Polling, facts)),
+    Law::always_told(LONG_POLLING, |_, _, facts| {
+        page_misses_nothing(Transport::LongPolling, facts)
+    }),
+    Law::always_told(EVENTS, |_, _, facts| page_misses_nothing(Transport::Events, facts)),
+    Law::always_told(SOCKET, |_, _, facts| page_misses_nothing(Transport::Socket, facts)),
     Law::always_told(SERVER, |_, _, facts| {
         let missed = facts.iter().any(|fact| matches!(fact, Fact::Missed(_, Party::Page, ..)));
         if missed { Err("what the page sent was lost with the connection".into()) } else { Ok(()) }
     }),
     Law::always_told(NOTHING, |_, _, facts| {
         let missed = facts.iter().find_map(|fact| match fact {
-            Fact::Missed(way, ..) => Some(*way),
+            Fact::Missed(transport, ..) => Some(*transport),
             _ => None,
         });
-        missed.map_or(Ok(()), |way| Err(["a text was lost by ", way.name()].concat().into()))
+        missed.map_or(Ok(()), |transport| {
+            Err(["a text was lost by ", transport.name()].concat().into())
+        })
     }),
     Law::sometimes_told(EMPTY, |_, _, facts| {
         let is_empty = |fact: &Fact| matches!(fact, Fact::Sent(_, Message::Answer(first, last), _) if first > last);
         seen(facts.iter().any(is_empty))
     }),
     Law::sometimes("A text waits on the server", |model, state: &State, _| {
-        seen(model.ways().any(|way| state.of(way).down.sent < state.news))
+        seen(model.ways().any(|transport| state.of(transport).down.sent < state.news))
     }),
     Law::sometimes_told(PUSHED, |_, _, facts| {
         seen(facts.iter().any(|fact| matches!(fact, Fact::Sent(_, Message::Push(_), _))))
@@ -58,7 +62,7 @@ pub(super) const LAWS: &[Law<WebSocket>] = &[
         if has_lost(state) {
             return Err("a text is lost for good".into());
         }
-        seen(model.ways().all(|way| is_told(state, way)))
+        seen(model.ways().all(|transport| is_delivered(state, transport)))
     }),
 ];
 
@@ -68,11 +72,11 @@ fn seen(is_seen: bool) -> Holds {
 
 /// Whether a text was lost. A receiver's cursor does not show that, because it moves past the gap.
 pub(super) fn has_lost(state: &State) -> bool {
-    state.past.0.ways.iter().any(|way| way.score.missed != [0; 2])
+    state.past.0.ways.iter().any(|transport| transport.score.missed != [0; 2])
 }
 
-fn is_told(state: &State, way: Transport) -> bool {
-    let exchange = state.of(way);
+fn is_delivered(state: &State, transport: Transport) -> bool {
+    let exchange = state.of(transport);
     exchange.down.heard == state.news && exchange.up.heard == state.words
 }
 
@@ -86,9 +90,11 @@ fn cross(booked: &Bag<'_, Event>) -> bool {
         && is(|message| matches!(message, Message::Say(..)))
 }
 
-fn hears(of: Transport, facts: &[Fact]) -> Holds {
+fn page_misses_nothing(of: Transport, facts: &[Fact]) -> Holds {
     let missed = facts.iter().find_map(|fact| match fact {
-        Fact::Missed(way, Party::Server, first, last) if *way == of => Some((*first, *last)),
+        Fact::Missed(transport, Party::Server, first, last) if *transport == of => {
+            Some((*first, *last))
+        }
         _ => None,
     });
     match missed {

@@ -54,43 +54,51 @@ pub(super) const FAMILIES: &[&[&str]] = &[
     &["poll_missed", "long_missed", "events_missed", "socket_missed"],
 ];
 
-fn heard<const WAY: usize>(fact: &Fact, of: Party) -> Option<Span> {
+fn latency<const TRANSPORT: usize>(fact: &Fact, of: Party) -> Option<Span> {
     match fact {
-        Fact::Heard(way, party, _, waited) if way.place() == WAY && *party == of => Some(*waited),
+        Fact::Heard(transport, party, _, waited)
+            if transport.place() == TRANSPORT && *party == of =>
+        {
+            Some(*waited)
+        }
         _ => None,
     }
 }
 
-fn down<const WAY: usize>(fact: &Fact) -> Option<Span> {
-    heard::<WAY>(fact, Party::Server)
+fn down<const TRANSPORT: usize>(fact: &Fact) -> Option<Span> {
+    latency::<TRANSPORT>(fact, Party::Server)
 }
 
-fn up<const WAY: usize>(fact: &Fact) -> Option<Span> {
-    heard::<WAY>(fact, Party::Page)
+fn up<const TRANSPORT: usize>(fact: &Fact) -> Option<Span> {
+    latency::<TRANSPORT>(fact, Party::Page)
 }
 
-fn sent<const WAY: usize>(fact: &Fact) -> Option<(Message, u64)> {
+fn sent<const TRANSPORT: usize>(fact: &Fact) -> Option<(Message, u64)> {
     match fact {
-        Fact::Sent(way, message, overhead) if way.place() == WAY => Some((*message, *overhead)),
+        Fact::Sent(transport, message, overhead) if transport.place() == TRANSPORT => {
+            Some((*message, *overhead))
+        }
         _ => None,
     }
 }
 
-fn messages<const WAY: usize>(fact: &Fact) -> u64 {
-    sent::<WAY>(fact).is_some_and(|(message, _)| !message.is_tcp()).into()
+fn messages<const TRANSPORT: usize>(fact: &Fact) -> u64 {
+    sent::<TRANSPORT>(fact).is_some_and(|(message, _)| !message.is_tcp()).into()
 }
 
-fn overhead<const WAY: usize>(fact: &Fact) -> u64 {
-    sent::<WAY>(fact).map_or(0, |(_, overhead)| overhead)
+fn overhead<const TRANSPORT: usize>(fact: &Fact) -> u64 {
+    sent::<TRANSPORT>(fact).map_or(0, |(_, overhead)| overhead)
 }
 
-fn handshakes<const WAY: usize>(fact: &Fact) -> u64 {
-    sent::<WAY>(fact).is_some_and(|(message, _)| message == Message::Syn).into()
+fn handshakes<const TRANSPORT: usize>(fact: &Fact) -> u64 {
+    sent::<TRANSPORT>(fact).is_some_and(|(message, _)| message == Message::Syn).into()
 }
 
-fn missed<const WAY: usize>(fact: &Fact) -> u64 {
+fn missed<const TRANSPORT: usize>(fact: &Fact) -> u64 {
     match fact {
-        Fact::Missed(way, _, first, last) if way.place() == WAY => u64::from(last - first) + 1,
+        Fact::Missed(transport, _, first, last) if transport.place() == TRANSPORT => {
+            u64::from(last - first) + 1
+        }
         _ => 0,
     }
 }
@@ -109,12 +117,12 @@ pub(super) fn figures(model: &WebSocket, state: &State) -> Vec<Figure> {
             ("socket_mean", "latency of received news, WebSocket"),
         ],
     ];
-    let of = |way: Transport| {
-        let score = state.past.0.of(way).score;
-        let [bytes, mean] = KEYS[way.place()];
-        let mean_ms = score.mean_ms(Party::Server).map(|ms| ms as f64);
+    let of = |transport: Transport| {
+        let cost = state.past.0.of(transport).score;
+        let [bytes, mean] = KEYS[transport.place()];
+        let mean_ms = cost.mean_ms(Party::Server).map(|ms| ms as f64);
         [
-            Figure { key: bytes.0, label: bytes.1, value: Some(score.overhead as f64), unit: "B" },
+            Figure { key: bytes.0, label: bytes.1, value: Some(cost.overhead as f64), unit: "B" },
             Figure { key: mean.0, label: mean.1, value: mean_ms, unit: "ms" },
         ]
     };

@@ -60,7 +60,7 @@ pub enum Link {
 
 /// The progress of one party's texts, by their sequence numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
-pub struct Talk {
+pub struct Progress {
     /// The last that was sent.
     pub sent: u32,
     /// The last that was received, or lost for good.
@@ -77,9 +77,9 @@ pub struct Exchange {
     /// The connection on which it sends, where that is another.
     pub speaking: Link,
     /// What the server sends.
-    pub down: Talk,
+    pub down: Progress,
     /// What the page sends.
-    pub up: Talk,
+    pub up: Progress,
     /// The page has reached the server.
     pub has_begun: bool,
 }
@@ -107,14 +107,14 @@ impl State {
     }
 
     /// The state of a transport.
-    pub fn of(&self, way: Transport) -> &Exchange {
-        &self.ways[way.place()]
+    pub fn of(&self, transport: Transport) -> &Exchange {
+        &self.ways[transport.place()]
     }
 }
 
 impl Exchange {
     /// What a party sends.
-    pub fn talk(&self, party: Party) -> &Talk {
+    pub fn talk(&self, party: Party) -> &Progress {
         match party {
             Party::Page => &self.up,
             Party::Server => &self.down,
@@ -128,8 +128,8 @@ impl Exchange {
 
     /// Whether the page may send: on its WebSocket once that is open, or else by a request of its
     /// own.
-    pub fn may_page_speak(&self, way: Transport) -> bool {
-        match way {
+    pub fn may_page_speak(&self, transport: Transport) -> bool {
+        match transport {
             Transport::Socket => self.hearing == Link::Open,
             _ => self.speaking != Link::Away,
         }
@@ -181,23 +181,25 @@ impl WebSocket {
     /// The transports that are shown.
     pub fn ways(&self) -> impl Iterator<Item = Transport> + use<> {
         let only = self.only;
-        Transport::ALL.into_iter().filter(move |way| only.is_none_or(|only| only == *way))
+        Transport::ALL
+            .into_iter()
+            .filter(move |transport| only.is_none_or(|only| only == *transport))
     }
 
     /// The number of a node: each transport has a page and a server.
-    fn node(&self, way: Transport, party: Party) -> u8 {
-        let nth = if self.only.is_some() { 0 } else { way.place() as u8 };
+    fn node(&self, transport: Transport, party: Party) -> u8 {
+        let nth = if self.only.is_some() { 0 } else { transport.place() as u8 };
         2 * nth + party as u8
     }
 
     /// Plans the next text of a party.
-    fn expect(&self, party: Party, cx: &mut Cx<'_, WebSocket>) {
+    fn schedule_text(&self, party: Party, cx: &mut Cx<'_, WebSocket>) {
         let mean = match party {
             Party::Page => self.words_every,
             Party::Server => self.news_every,
         };
-        let law = Delay::Exponential { mean, most: mean * 8 };
-        let wait = cx.delay(Draw::next(party as u8), law);
+        let distribution = Delay::Exponential { mean, most: mean * 8 };
+        let wait = cx.delay(Draw::next(party as u8), distribution);
         cx.after(wait, Event::Speak(party));
     }
 }
@@ -227,22 +229,22 @@ impl Model for WebSocket {
     }
 
     fn start(&self) -> (State, Vec<(Span, Event)>) {
-        let rest = Exchange {
+        let idle = Exchange {
             hearing: Link::Closed,
             speaking: Link::Closed,
-            down: Talk::default(),
-            up: Talk::default(),
+            down: Progress::default(),
+            up: Progress::default(),
             has_begun: false,
         };
-        let state = State { news: 0, words: 0, ways: [rest; 4], past: Aside::default() };
-        let open = |way| match way {
+        let state = State { news: 0, words: 0, ways: [idle; 4], past: Aside::default() };
+        let open = |transport| match transport {
             Transport::Polling => (Span::ZERO, Event::Poll),
-            way => (Span::ZERO, Event::Retry(way, Channel::Hearing)),
+            transport => (Span::ZERO, Event::Retry(transport, Channel::Hearing)),
         };
         // The first texts are ready once the connections are open.
-        let speak = [(Party::Server, 6), (Party::Page, 9)]
+        let first_texts = [(Party::Server, 6), (Party::Page, 9)]
             .map(|(party, trips)| (self.latency * trips, Event::Speak(party)));
-        (state, self.ways().map(open).chain(speak).collect())
+        (state, self.ways().map(open).chain(first_texts).collect())
     }
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Self>) {
@@ -251,25 +253,25 @@ impl Model for WebSocket {
                 let budget = if party == Party::Server { NEWS } else { WORDS };
                 // In a run there is always a text to send; a search spends a budget on it.
                 if self.is_ready(state) && cx.fault(budget, Draw::next(2), 1, 1) {
-                    self.speak(state, party, cx);
+                    self.produce_text(state, party, cx);
                 }
-                self.expect(party, cx);
+                self.schedule_text(party, cx);
             }
             Event::Poll => {
                 self.poll(state, cx);
                 cx.after(self.poll_every, Event::Poll);
             }
-            Event::Retry(way, channel) => self.open(state, way, channel, cx),
-            Event::Arrive(way, channel, message) => {
-                cx.record(|now| state.past.0.ways[way.place()].arrive(channel, message, now));
-                self.arrive(state, (way, channel), message, cx);
+            Event::Retry(transport, channel) => self.open(state, transport, channel, cx),
+            Event::Arrive(transport, channel, message) => {
+                cx.record(|now| state.past.0.ways[transport.place()].arrive(channel, message, now));
+                self.arrive(state, (transport, channel), message, cx);
             }
         }
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
         match action {
-            Action::Say(party) => self.speak(state, party, cx),
+            Action::Say(party) => self.produce_text(state, party, cx),
             Action::Cut => self.cut(state, cx),
         }
     }
@@ -302,13 +304,13 @@ impl Model for WebSocket {
 
     /// TCP keeps the order of each direction of a connection.
     fn lane(&self, event: &Event) -> Option<Lane> {
-        let Event::Arrive(way, channel, message) = event else { return None };
+        let Event::Arrive(transport, channel, message) = event else { return None };
         let sender = message.sender() as u32;
-        Some(Lane((*way as u32) << 2 | (*channel as u32) << 1 | sender))
+        Some(Lane((*transport as u32) << 2 | (*channel as u32) << 1 | sender))
     }
 
     fn calm(&self, state: &State) -> bool {
-        self.ways().all(|way| state.of(way).hearing != Link::Away)
+        self.ways().all(|transport| state.of(transport).hearing != Link::Away)
     }
 
     fn say(&self, fact: &Fact) -> Said {
@@ -332,22 +334,26 @@ impl Model for WebSocket {
     }
 
     fn nodes(&self, _: &State) -> Vec<String> {
-        let pair =
-            |way: Transport| ["page", "server"].map(|party| [way.name(), ", ", party].concat());
+        let pair = |transport: Transport| {
+            ["page", "server"].map(|party| [transport.name(), ", ", party].concat())
+        };
         self.ways().flat_map(pair).collect()
     }
 
     fn place(&self, event: &Event) -> Option<Place> {
         match event {
-            Event::Arrive(way, _, message) => {
+            Event::Arrive(transport, _, message) => {
                 let (from, to) = match message.sender() {
                     Party::Page => (Party::Page, Party::Server),
                     Party::Server => (Party::Server, Party::Page),
                 };
-                Some(Place::Wire { from: self.node(*way, from), to: self.node(*way, to) })
+                Some(Place::Wire {
+                    from: self.node(*transport, from),
+                    to: self.node(*transport, to),
+                })
             }
             Event::Poll => Some(Place::At(self.node(Transport::Polling, Party::Page))),
-            Event::Retry(way, _) => Some(Place::At(self.node(*way, Party::Page))),
+            Event::Retry(transport, _) => Some(Place::At(self.node(*transport, Party::Page))),
             Event::Speak(_) => None,
         }
     }
@@ -358,11 +364,11 @@ impl Model for WebSocket {
 
     fn sign(&self, fact: &Fact) -> Option<Sign> {
         match fact {
-            Fact::Missed(way, party, ..) => {
-                let hearer = if *party == Party::Page { Party::Server } else { Party::Page };
-                Some(Sign::Decision(self.node(*way, hearer)))
+            Fact::Missed(transport, party, ..) => {
+                let receiver = if *party == Party::Page { Party::Server } else { Party::Page };
+                Some(Sign::Decision(self.node(*transport, receiver)))
             }
-            Fact::Resumed(way, _) => Some(Sign::Note(self.node(*way, Party::Server))),
+            Fact::Resumed(transport, _) => Some(Sign::Note(self.node(*transport, Party::Server))),
             _ => None,
         }
     }
@@ -371,3 +377,7 @@ impl Model for WebSocket {
         words::outline(self, state)
     }
 }
+
+// The released name.
+#[doc(hidden)]
+pub use self::Progress as Talk;

@@ -7,7 +7,7 @@ use kernel::{Span, Time};
 use std::collections::VecDeque;
 
 /// For how many texts of a party the time at which they were ready is kept.
-const SAID: usize = 256;
+const READY_TIMES: usize = 256;
 /// How many messages of a transport are kept.
 const FLIGHTS: usize = 120;
 /// How many delivered or lost texts of each party are kept for a transport.
@@ -17,7 +17,7 @@ const ENDED: usize = 48;
 #[derive(Clone, Debug, Default)]
 pub struct History {
     /// When the latest texts of each party were ready, the oldest first.
-    said: [VecDeque<Time>; 2],
+    ready: [VecDeque<Time>; 2],
     /// The results of each transport, in the order of [`Transport::ALL`].
     pub ways: [TransportHistory; 4],
     /// When all connections broke.
@@ -91,22 +91,22 @@ pub struct Ended {
 impl History {
     /// A party has a text to send.
     pub fn say(&mut self, party: Party, now: Time) {
-        push(&mut self.said[party as usize], now, SAID);
+        push(&mut self.ready[party as usize], now, READY_TIMES);
     }
 
     /// When a text was ready, where that is still known; `latest` is the number of the party's
     /// last.
     pub fn said(&self, party: Party, number: u32, latest: u32) -> Option<Time> {
-        let said = &self.said[party as usize];
+        let ready = &self.ready[party as usize];
         let back = latest.checked_sub(number)? as usize;
-        said.get(said.len().checked_sub(back + 1)?).copied()
+        ready.get(ready.len().checked_sub(back + 1)?).copied()
     }
 
     /// Every connection breaks.
     pub fn cut(&mut self, now: Time) {
         push(&mut self.cuts, now, 8);
-        for told in &mut self.ways {
-            for flight in told.flights.iter_mut().filter(|flight| flight.end.is_none()) {
+        for history in &mut self.ways {
+            for flight in history.flights.iter_mut().filter(|flight| flight.end.is_none()) {
                 flight.end = Some(now);
                 flight.is_lost = true;
             }
@@ -154,8 +154,8 @@ fn push<T>(kept: &mut VecDeque<T>, new: T, most: usize) {
 
 impl History {
     /// The results of a transport.
-    pub fn of(&self, way: Transport) -> &TransportHistory {
-        &self.ways[way.place()]
+    pub fn of(&self, transport: Transport) -> &TransportHistory {
+        &self.ways[transport.place()]
     }
 }
 

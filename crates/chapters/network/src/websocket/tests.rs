@@ -13,7 +13,7 @@ const LAB: Driver<WebSocket> = Driver::NEW;
 
 #[test]
 fn grids_know_the_places_of_their_knobs() {
-    for (place, key) in [(grids::CURSOR, "cursor"), (grids::WAY, "way")] {
+    for (place, key) in [(grids::CURSOR, "cursor"), (grids::TRANSPORT, "way")] {
         assert_eq!(LAB.entry().knobs[place].key, key);
     }
 }

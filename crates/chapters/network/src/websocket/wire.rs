@@ -74,23 +74,23 @@ pub struct HeaderOptions {
 
 impl HeaderOptions {
     /// How many bytes of overhead a message has.
-    pub fn overhead(self, way: Transport, message: Message) -> u64 {
+    pub fn overhead(self, transport: Transport, message: Message) -> u64 {
         let mut count = Count(0);
         // Writing to a counter cannot fail.
-        let _ = self.write(way, message, &mut count);
-        count.0 + self.frames(way, message) + ends(way, message)
+        let _ = self.write(transport, message, &mut count);
+        count.0 + self.frames(transport, message) + delimiter_bytes(transport, message)
     }
 
     /// The headers of the frames that a message is or brings.
-    fn frames(self, way: Transport, message: Message) -> u64 {
-        match (way, message) {
+    fn frames(self, transport: Transport, message: Message) -> u64 {
+        match (transport, message) {
             (Transport::Socket, Message::Push(_)) => head_size(TEXT, false),
             (Transport::Socket, Message::Say(first, last)) => {
                 count(first, last) * head_size(TEXT, true)
             }
             // After 101 a first frame names the last text of the page that the server received.
-            (Transport::Socket, Message::Open(heard)) if self.resumes => {
-                let digits = heard.to_string().len() as u64;
+            (Transport::Socket, Message::Open(received)) if self.resumes => {
+                let digits = received.to_string().len() as u64;
                 head_size(digits, false) + digits
             }
             _ => 0,
@@ -102,10 +102,10 @@ impl HeaderOptions {
     ///
     /// # Errors
     /// Those of `out`.
-    pub fn write(self, way: Transport, message: Message, out: &mut dyn Write) -> Result {
+    pub fn write(self, transport: Transport, message: Message, out: &mut dyn Write) -> Result {
         match message {
             Message::Syn | Message::SynAck => Ok(()),
-            Message::Push(_) if way == Transport::Socket => Ok(()),
+            Message::Push(_) if transport == Transport::Socket => Ok(()),
             Message::Push(number) => {
                 let digits = number.to_string();
                 let id =
@@ -115,7 +115,7 @@ impl HeaderOptions {
                 write!(out, "{chunk:x}\r\n{id}{DATA}")
             }
             Message::Ask(since) => {
-                let (path, accept) = match way {
+                let (path, accept) = match transport {
                     Transport::Polling | Transport::LongPolling => ("/news", "application/json"),
                     Transport::Events => ("/events", "text/event-stream"),
                     Transport::Socket => ("/socket", "*/*"),
@@ -123,14 +123,14 @@ impl HeaderOptions {
                 out.write_str("GET ")?;
                 out.write_str(path)?;
                 // An EventSource has a header of its own for it.
-                if self.resumes && way != Transport::Events {
+                if self.resumes && transport != Transport::Events {
                     write!(out, "?since={since}")?;
                 }
                 self.request(accept, out)?;
-                if self.resumes && way == Transport::Events && since > 0 {
+                if self.resumes && transport == Transport::Events && since > 0 {
                     write!(out, "Last-Event-ID: {since}\r\n")?;
                 }
-                if way == Transport::Socket {
+                if transport == Transport::Socket {
                     out.write_str("Upgrade: websocket\r\nConnection: Upgrade\r\n")?;
                     out.write_str("Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: ")?;
                     out.write_str(KEY)?;
@@ -138,7 +138,7 @@ impl HeaderOptions {
                 }
                 out.write_str("\r\n")
             }
-            Message::Say(..) if way == Transport::Socket => Ok(()),
+            Message::Say(..) if transport == Transport::Socket => Ok(()),
             Message::Say(first, last) => {
                 out.write_str("POST /words")?;
                 self.request("*/*", out)?;
@@ -155,7 +155,7 @@ impl HeaderOptions {
                 self.response(out)?;
                 out.write_str("\r\n")
             }
-            Message::Open(_) if way == Transport::Socket => {
+            Message::Open(_) if transport == Transport::Socket => {
                 out.write_str("HTTP/1.1 101 Switching Protocols\r\n")?;
                 out.write_str("Connection: Upgrade\r\nUpgrade: websocket\r\n")?;
                 out.write_str("Sec-WebSocket-Accept: ")?;
@@ -183,10 +183,10 @@ impl HeaderOptions {
             let name = &COOKIE[..COOKIE.len().min(self.cookies as usize)];
             out.write_str(name)?;
             let value = self.cookies as usize - name.len();
-            for _ in 0..value / CRUMBS.len() {
-                out.write_str(CRUMBS)?;
+            for _ in 0..value / COOKIE_FILLER.len() {
+                out.write_str(COOKIE_FILLER)?;
             }
-            out.write_str(&CRUMBS[..value % CRUMBS.len()])?;
+            out.write_str(&COOKIE_FILLER[..value % COOKIE_FILLER.len()])?;
             out.write_str("\r\n")?;
         }
         Ok(())
@@ -207,7 +207,7 @@ const DATE: &str = "Date: Fri, 18 Dec 2026 12:00:00 GMT\r\n";
 const DATA: &str = "data: ";
 /// The cookie's name, and the characters that fill its value.
 const COOKIE: &str = "session=";
-const CRUMBS: &str = "5f3a9c0be7d24816a1f07b6c8e92d4530c7be18fa4629d03b75e81c2";
+const COOKIE_FILLER: &str = "5f3a9c0be7d24816a1f07b6c8e92d4530c7be18fa4629d03b75e81c2";
 
 /// How many texts there are from the first to the last.
 fn count(first: u32, last: u32) -> u64 {
@@ -220,8 +220,8 @@ fn length(first: u32, last: u32) -> u64 {
 }
 
 /// The bytes of the delimiters after a message's texts.
-fn ends(way: Transport, message: Message) -> u64 {
-    match (way, message) {
+fn delimiter_bytes(transport: Transport, message: Message) -> u64 {
+    match (transport, message) {
         (Transport::Socket, _) => 0,
         (_, Message::Answer(first, last) | Message::Say(first, last)) => count(first, last),
         // Two for the end of the event, two for that of the chunk.
@@ -251,11 +251,11 @@ mod tests {
     use super::super::request::Answer;
     use super::*;
 
-    const HEADS: HeaderOptions = HeaderOptions { cookies: 100, resumes: true, keeps_alive: true };
+    const OPTIONS: HeaderOptions = HeaderOptions { cookies: 100, resumes: true, keeps_alive: true };
 
-    fn written(way: Transport, message: Message) -> String {
+    fn written(transport: Transport, message: Message) -> String {
         let mut text = String::new();
-        HEADS.write(way, message, &mut text).unwrap();
+        OPTIONS.write(transport, message, &mut text).unwrap();
         text
     }
 
@@ -275,12 +275,15 @@ mod tests {
     fn frames_are_counted_as_they_are_written() {
         let mut bytes = Vec::new();
         Frame::whole(Opcode::Text, [b'x'; TEXT as usize]).write(&mut bytes);
-        assert_eq!(bytes.len() as u64, TEXT + HEADS.overhead(Transport::Socket, Message::Push(1)));
+        assert_eq!(
+            bytes.len() as u64,
+            TEXT + OPTIONS.overhead(Transport::Socket, Message::Push(1))
+        );
         bytes.clear();
         Frame::whole(Opcode::Text, [b'x'; TEXT as usize]).masked([1, 2, 3, 4]).write(&mut bytes);
         assert_eq!(
             bytes.len() as u64,
-            TEXT + HEADS.overhead(Transport::Socket, Message::Say(3, 3))
+            TEXT + OPTIONS.overhead(Transport::Socket, Message::Say(3, 3))
         );
     }
 
@@ -291,20 +294,21 @@ mod tests {
         let event = format!("id: 12\ndata: {text}\n\n");
         let chunk = format!("{:x}\r\n{event}\r\n", event.len());
         assert!(chunk.starts_with(&written(Transport::Events, Message::Push(12))));
-        let overhead = HEADS.overhead(Transport::Events, Message::Push(12));
+        let overhead = OPTIONS.overhead(Transport::Events, Message::Push(12));
         assert_eq!(chunk.len() as u64, TEXT + overhead);
     }
 
     #[test]
     fn a_cookie_comes_with_every_request() {
-        let bare = HeaderOptions { cookies: 0, ..HEADS };
+        let bare = HeaderOptions { cookies: 0, ..OPTIONS };
         let more = |message| {
-            HEADS.overhead(Transport::Polling, message) - bare.overhead(Transport::Polling, message)
+            OPTIONS.overhead(Transport::Polling, message)
+                - bare.overhead(Transport::Polling, message)
         };
         let line = "Cookie: \r\n".len() as u64 + 100;
         let short =
             HeaderOptions { cookies: 3, ..bare }.overhead(Transport::Polling, Message::Ask(3));
-        assert_eq!(short + 97, HEADS.overhead(Transport::Polling, Message::Ask(3)));
+        assert_eq!(short + 97, OPTIONS.overhead(Transport::Polling, Message::Ask(3)));
         assert_eq!((more(Message::Ask(3)), more(Message::Say(1, 1))), (line, line));
         assert_eq!((more(Message::Answer(1, 2)), more(Message::Syn)), (0, 0));
     }

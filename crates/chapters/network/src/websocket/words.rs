@@ -1,14 +1,14 @@
 //! What happened, in words.
 
-use super::model::{Action, Event, Exchange, Fact, Link, State, Talk, WebSocket};
+use super::model::{Action, Event, Exchange, Fact, Link, Progress, State, WebSocket};
 use super::way::{Party, Transport};
 use super::wire::Message;
 use kernel::{Row, Said, Span, Tone};
 use lab_kit::measure::numbers::counted;
 
 /// The first line of a message in short: "GET since 3".
-pub(super) fn message(resumes: bool, way: Transport, message: Message) -> String {
-    let upgrade = if way == Transport::Socket { " and upgrade" } else { "" };
+pub(super) fn message(resumes: bool, transport: Transport, message: Message) -> String {
+    let upgrade = if transport == Transport::Socket { " and upgrade" } else { "" };
     match message {
         Message::Syn => "SYN".to_owned(),
         Message::SynAck => "SYN, ACK".to_owned(),
@@ -18,10 +18,10 @@ pub(super) fn message(resumes: bool, way: Transport, message: Message) -> String
         Message::Ask(_) => ["GET", upgrade].concat(),
         Message::Answer(first, last) if first > last => "200, nothing new".to_owned(),
         Message::Answer(first, last) => ["200, news ", &range(first, last)].concat(),
-        Message::Open(_) if way == Transport::Socket => "101".to_owned(),
+        Message::Open(_) if transport == Transport::Socket => "101".to_owned(),
         Message::Open(_) => "200, stays open".to_owned(),
         Message::Push(number) => ["news ", &number.to_string()].concat(),
-        Message::Say(first, last) if way == Transport::Socket => {
+        Message::Say(first, last) if transport == Transport::Socket => {
             ["input ", &range(first, last)].concat()
         }
         Message::Say(first, last) => ["POST input ", &range(first, last)].concat(),
@@ -51,30 +51,30 @@ pub(super) fn say(model: &WebSocket, fact: &Fact) -> Said {
             let words = [party.name(), " has ", text(*party), &number.to_string(), " to send"];
             Said::mark(Tone::Plain, words.concat())
         }
-        Fact::Sent(way, sent, _) => {
-            let what = message(model.heads.resumes, *way, *sent);
-            Said::plain([way.name(), ": ", sent.sender().name(), " sends ", &what].concat())
+        Fact::Sent(transport, sent, _) => {
+            let what = message(model.heads.resumes, *transport, *sent);
+            Said::plain([transport.name(), ": ", sent.sender().name(), " sends ", &what].concat())
         }
-        Fact::Heard(way, party, number, waited) => {
+        Fact::Heard(transport, party, number, waited) => {
             let text = [text(*party), &number.to_string()].concat();
             let after = waited_ms(*waited);
-            let said = [way.name(), ": ", &text, " arrived after ", &after, " ms"].concat();
+            let said = [transport.name(), ": ", &text, " arrived after ", &after, " ms"].concat();
             Said { text: said, tone: Tone::Ok, mark: false }
         }
-        Fact::Missed(way, party, first, last) => {
+        Fact::Missed(transport, party, first, last) => {
             let texts = [text(*party), &range(*first, *last)].concat();
-            Said::mark(Tone::Lost, [way.name(), ": ", &texts, " is lost"].concat())
+            Said::mark(Tone::Lost, [transport.name(), ": ", &texts, " is lost"].concat())
         }
-        Fact::Again(way) => {
+        Fact::Again(transport) => {
             let what = ": the server received a request twice and counted it once";
-            Said::plain([way.name(), what].concat())
+            Said::plain([transport.name(), what].concat())
         }
-        Fact::Resumed(way, party) => {
+        Fact::Resumed(transport, party) => {
             let who = match party {
                 Party::Page => "the server names the last input it received, and gets the rest",
                 Party::Server => "the page sends its cursor, and gets the news that it missed",
             };
-            Said::mark(Tone::Ok, [way.name(), ": ", who].concat())
+            Said::mark(Tone::Ok, [transport.name(), ": ", who].concat())
         }
         Fact::Cut => Said::mark(Tone::Lost, "every connection broke"),
     }
@@ -88,11 +88,11 @@ pub(super) fn event(model: &WebSocket, event: &Event) -> String {
     match event {
         Event::Speak(party) => [party.name(), " has something to send"].concat(),
         Event::Poll => "the page polls".to_owned(),
-        Event::Retry(way, _) => [way.name(), ": the page opens a connection"].concat(),
-        Event::Arrive(way, _, arrives) => {
-            let what = message(model.heads.resumes, *way, *arrives);
+        Event::Retry(transport, _) => [transport.name(), ": the page opens a connection"].concat(),
+        Event::Arrive(transport, _, arrives) => {
+            let what = message(model.heads.resumes, *transport, *arrives);
             let to = if arrives.sender() == Party::Page { Party::Server } else { Party::Page };
-            [way.name(), ": ", &what, " reaches ", to.name()].concat()
+            [transport.name(), ": ", &what, " reaches ", to.name()].concat()
         }
     }
 }
@@ -102,11 +102,11 @@ pub(super) fn caption(of: &Event) -> String {
         Event::Speak(_) => "send".to_owned(),
         Event::Poll => "poll".to_owned(),
         Event::Retry(..) => "open".to_owned(),
-        Event::Arrive(way, _, arrives) => match arrives {
+        Event::Arrive(transport, _, arrives) => match arrives {
             Message::Ask(_) => "GET".to_owned(),
             Message::Answer(first, last) if first > last => "200, none".to_owned(),
-            Message::Open(_) if *way != Transport::Socket => "200 …".to_owned(),
-            arrives => message(false, *way, *arrives),
+            Message::Open(_) if *transport != Transport::Socket => "200 …".to_owned(),
+            arrives => message(false, *transport, *arrives),
         },
     }
 }
@@ -129,7 +129,7 @@ pub(super) fn write(action: Action) -> &'static str {
 }
 
 /// The state of a connection, and who may send.
-pub(super) fn link(way: Transport, link: Link) -> &'static str {
+pub(super) fn link(transport: Transport, link: Link) -> &'static str {
     match link {
         Link::Closed => "closed",
         Link::Away => "broken, to be reopened",
@@ -137,7 +137,9 @@ pub(super) fn link(way: Transport, link: Link) -> &'static str {
         Link::Idle => "open, no request",
         Link::Asked => "a request is on its way",
         Link::Answered => "the response is on its way",
-        Link::Held if way == Transport::Socket => "accepted, but the page does not know it yet",
+        Link::Held if transport == Transport::Socket => {
+            "accepted, but the page does not know it yet"
+        }
         Link::Held => "a request is open: the server may send",
         Link::Open => "open: both may send",
     }
@@ -149,15 +151,16 @@ pub(super) fn outline(model: &WebSocket, state: &State) -> Vec<Row> {
         row("texts", "from the server", state.news.to_string()),
         row("texts", "from the page", state.words.to_string()),
     ];
-    for way in model.ways() {
-        let Exchange { hearing, speaking, down, up, .. } = state.of(way);
-        let name = way.name();
-        let hears = if way == Transport::Socket { "connection" } else { "connection to receive" };
-        rows.push(row(name, hears, link(way, *hearing).to_owned()));
-        if way != Transport::Socket {
-            rows.push(row(name, "connection to send", link(way, *speaking).to_owned()));
+    for transport in model.ways() {
+        let Exchange { hearing, speaking, down, up, .. } = state.of(transport);
+        let name = transport.name();
+        let receiving =
+            if transport == Transport::Socket { "connection" } else { "connection to receive" };
+        rows.push(row(name, receiving, link(transport, *hearing).to_owned()));
+        if transport != Transport::Socket {
+            rows.push(row(name, "connection to send", link(transport, *speaking).to_owned()));
         }
-        let upto = |talk: &Talk| ["up to ", &talk.heard.to_string()].concat();
+        let upto = |progress: &Progress| ["up to ", &progress.heard.to_string()].concat();
         rows.push(row(name, "the page has received", upto(down)));
         rows.push(row(name, "the server has received", upto(up)));
     }
@@ -168,13 +171,13 @@ pub(super) fn outline(model: &WebSocket, state: &State) -> Vec<Row> {
 pub(super) fn summary(model: &WebSocket, state: &State) -> String {
     let (news, words) = (counted(state.news, "text"), state.words.to_string());
     let mut text = ["The server has had ", &news, " to send, and the page ", &words, "."].concat();
-    for way in model.ways() {
-        let score = state.past.0.of(way).score;
-        let waiting = state.news - state.of(way).down.heard;
-        let may = if state.of(way).may_server_speak() { "may" } else { "may not" };
+    for transport in model.ways() {
+        let score = state.past.0.of(transport).score;
+        let waiting = state.news - state.of(transport).down.heard;
+        let may = if state.of(transport).may_server_speak() { "may" } else { "may not" };
         text += &[
             " ",
-            way.name(),
+            transport.name(),
             ": the server ",
             may,
             " send, ",

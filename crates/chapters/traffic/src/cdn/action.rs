@@ -7,7 +7,7 @@ use kernel::{Budget, Cx, order};
 use super::catalogue::{Kind, Object};
 use super::fact::Fact;
 use super::globe::REGIONS;
-use super::message::{End, Event, Request, SiteNo, UserId, Waiter, Wave, WaveKind};
+use super::message::{Endpoint, Event, Request, SiteNo, UserId, Waiter, Wave, WaveKind};
 use super::model::{ASKS, CRASHES, Cdn, PURGES, TROUBLES, VERSIONS, WAVES};
 use super::state::{Health, State};
 
@@ -43,27 +43,27 @@ pub enum Action {
 }
 
 /// The users whose requests can be sent by hand: Ada in Europe, who speaks English, and Raj in Asia, who speaks French.
-pub const HANDS: [UserId; 2] = [0, 3];
+pub const MANUAL_USERS: [UserId; 2] = [0, 3];
 /// The objects that they can request: a picture, a page and an account.
 const OBJECTS: [Object; 3] = [0, 1, 11];
 /// How many objects a scan reads. No other client requests them.
 pub const SCANNED: Object = 60;
 /// How many requests a flash crowd sends.
-const CROWD: u16 = 90;
+const CROWD_REQUESTS: u16 = 90;
 
 impl Cdn {
     /// Whether this can be done now.
-    pub(super) fn can(&self, state: &State, action: Action) -> bool {
+    pub(super) fn is_enabled(&self, state: &State, action: Action) -> bool {
         let site = |site: SiteNo| state.sites.get(usize::from(site));
-        let is_there = |object: Object| object < self.catalogue.count();
+        let exists = |object: Object| object < self.catalogue.count();
         let up = |site: &super::state::Site| site.machines.iter().flatten().count();
         match action {
             Action::Ask(who, object) => {
-                self.visits_per_s == 0 && usize::from(who) < 2 * REGIONS.len() && is_there(object)
+                self.visits_per_s == 0 && usize::from(who) < 2 * REGIONS.len() && exists(object)
             }
-            Action::Publish(object) => is_there(object),
+            Action::Publish(object) => exists(object),
             Action::Purge(object) => {
-                is_there(object) && !state.purges.iter().any(|purge| purge.object == object)
+                exists(object) && !state.purges.iter().any(|purge| purge.object == object)
             }
             Action::Send(_) => self.visits_per_s > 0,
             Action::Down => state.origin != Health::Down,
@@ -83,20 +83,21 @@ impl Cdn {
     }
 
     /// The enabled actions, in a fixed order. Only the first object is offered for publishing and purging.
-    pub(super) fn menu(&self, state: &State, out: &mut Vec<Action>) {
+    pub(super) fn enabled_actions(&self, state: &State, out: &mut Vec<Action>) {
         // With at most one edge and only one picture, Raj gets the same responses as Ada, so he is left out.
         let is_alike = self.edges < 2 && self.catalogue.count() < 2;
-        let hands = HANDS.iter().take(if is_alike { 1 } else { HANDS.len() });
-        let asks = hands.flat_map(|who| OBJECTS.map(|object| Action::Ask(*who, object)));
+        let users = MANUAL_USERS.iter().take(if is_alike { 1 } else { MANUAL_USERS.len() });
+        let requests = users.flat_map(|who| OBJECTS.map(|object| Action::Ask(*who, object)));
         let waves = [WaveKind::Crowd, WaveKind::Scan, WaveKind::Crawl].map(Action::Send);
-        let of_all =
+        let global =
             [Action::Publish(0), Action::Purge(0), Action::Down, Action::Slow, Action::Mend];
-        let of_sites =
+        let per_site =
             [Action::Kill, Action::Revive, Action::Stop, Action::Start, Action::Clog, Action::Free];
         // The range is inclusive, because the shield's index follows those of the edges.
-        let of_sites = of_sites.iter().flat_map(|deed| (0..=REGIONS.len() as SiteNo).map(deed));
-        let all = asks.chain(waves).chain(of_all).chain(of_sites);
-        out.extend(all.filter(|action| self.can(state, *action)));
+        let per_site =
+            per_site.iter().flat_map(|variant| (0..=REGIONS.len() as SiteNo).map(variant));
+        let all = requests.chain(waves).chain(global).chain(per_site);
+        out.extend(all.filter(|action| self.is_enabled(state, *action)));
     }
 
     /// Applies an action.
@@ -114,8 +115,8 @@ impl Cdn {
                 state.origin = if is_down { Health::Down } else { Health::Slow };
                 cx.tell(Fact::OriginFails(is_down));
                 if is_down {
-                    for guest in std::mem::take(&mut state.queue) {
-                        self.leave_unanswered(state, guest, cx);
+                    for waiter in std::mem::take(&mut state.queue) {
+                        self.fail_request(state, waiter, cx);
                     }
                 }
             }
@@ -125,7 +126,7 @@ impl Cdn {
             }
             Action::Kill(site) => self.kill(state, site, cx),
             Action::Revive(site) => {
-                *state.site_mut(site) = self.site(site);
+                *state.site_mut(site) = self.new_site(site);
                 cx.tell(Fact::Revived(site));
             }
             Action::Stop(site) => {
@@ -136,7 +137,7 @@ impl Cdn {
                 cx.tell(Fact::Stopped(site));
             }
             Action::Start(site) => {
-                let fresh = self.site(site).machines;
+                let fresh = self.new_site(site).machines;
                 let machines = state.site_mut(site).machines.iter_mut().zip(fresh);
                 for (machine, fresh) in machines {
                     if machine.is_none() {
@@ -155,14 +156,14 @@ impl Cdn {
     /// An edge or the shield goes down. Its connections break with it, and requests that wait for it go to
     /// the next one.
     fn kill(&self, state: &mut State, site: SiteNo, cx: &mut Cx<'_, Cdn>) {
-        let here = End::Site(site);
+        let here = Endpoint::Site(site);
         let waiting = RefCell::new(Vec::<Waiter>::new());
         cx.cancel_where(|event| match event {
-            Event::Asked(to, guest) if *to == here => {
-                waiting.borrow_mut().push(*guest);
+            Event::Asked(to, waiter) if *to == here => {
+                waiting.borrow_mut().push(*waiter);
                 true
             }
-            Event::Asked(_, guest) | Event::Told(_, guest, _) => guest.from == here,
+            Event::Asked(_, waiter) | Event::Told(_, waiter, _) => waiter.from == here,
             Event::Purge(at, _) | Event::Purged(at, _) => *at == site,
             _ => false,
         });
@@ -176,22 +177,22 @@ impl Cdn {
             }
             // The crashed site cannot receive the responses to its requests.
             for fetch in &mut other.fetches {
-                fetch.guests.retain(|guest| guest.from != here);
+                fetch.guests.retain(|waiter| waiter.from != here);
             }
         }
-        state.queue.retain(|guest| guest.from != here);
+        state.queue.retain(|waiter| waiter.from != here);
         cx.tell(Fact::Killed(site));
         // The order of events in the agenda is not part of the state, so the requests are sorted before they are
         // resent.
-        let rank = |guest: &Waiter| {
-            let Request { who, object, .. } = guest.request;
-            let from = if let End::Site(site) = guest.from { site } else { 0 };
-            (u64::from_be_bytes([0, 0, 0, 0, 0, who, from, guest.slot]), u64::from(object))
+        let rank = |waiter: &Waiter| {
+            let Request { who, object, .. } = waiter.request;
+            let from = if let Endpoint::Site(site) = waiter.from { site } else { 0 };
+            (u64::from_be_bytes([0, 0, 0, 0, 0, who, from, waiter.slot]), u64::from(object))
         };
-        for guest in order::sorted(waiting, rank) {
-            self.ask(state, guest, cx);
+        for waiter in order::sorted(waiting, rank) {
+            self.send_request(state, waiter, cx);
         }
-        self.forget_in_purges(state, site, cx);
+        self.skip_in_purges(state, site, cx);
     }
 
     /// A wave before its first request.
@@ -201,7 +202,7 @@ impl Cdn {
             // The crowd requests the least popular picture.
             WaveKind::Crowd => {
                 let mut pictures = (0..count).filter(|object| Kind::of(*object) == Kind::Picture);
-                (pictures.next_back().unwrap_or(0), CROWD)
+                (pictures.next_back().unwrap_or(0), CROWD_REQUESTS)
             }
             WaveKind::Scan => (count, SCANNED),
             WaveKind::Crawl => (0, count),
@@ -210,7 +211,7 @@ impl Cdn {
     }
 
     /// The wave after one more request; `None` after its last request.
-    pub(super) fn next(&self, wave: Wave) -> Option<Wave> {
+    pub(super) fn advance_wave(&self, wave: Wave) -> Option<Wave> {
         let left = wave.left.checked_sub(1).filter(|left| *left > 0)?;
         let step = u16::from(wave.kind != WaveKind::Crowd);
         Some(Wave { left, next: wave.next + step, ..wave })

@@ -69,7 +69,7 @@ pub struct Catalogue {
 }
 
 /// The weight of the most popular object.
-const HEAVIEST: f64 = 1e6;
+const MAX_WEIGHT: f64 = 1e6;
 
 impl Catalogue {
     /// A catalogue of `objects` objects. Zipf's exponent is `quarters` / 4.
@@ -78,7 +78,7 @@ impl Catalogue {
             // Quarter powers are square roots, which are the same on every machine.
             let root = f64::from(object + 1).sqrt().sqrt();
             let power = (0..quarters).fold(1.0, |power, _| power * root);
-            (HEAVIEST / power) as u32 + 1
+            (MAX_WEIGHT / power) as u32 + 1
         };
         let sums = (0..objects).scan(0, |sum, object| {
             *sum += weight(object);
@@ -100,13 +100,13 @@ impl Catalogue {
 
     /// Draws an object by popularity. The draw is a binary search, so model checking has one branch for each object.
     pub(super) fn choose(&self, stream: u8, cx: &mut Cx<'_, Cdn>) -> Object {
-        let at = halve(&self.sums, stream, cx);
+        let at = weighted_index(&self.sums, stream, cx);
         at as Object
     }
 }
 
 /// Draws an index from cumulative weights by binary search, with one random choice at each level.
-pub(super) fn halve(sums: &[u32], stream: u8, cx: &mut Cx<'_, Cdn>) -> usize {
+pub(super) fn weighted_index(sums: &[u32], stream: u8, cx: &mut Cx<'_, Cdn>) -> usize {
     let (mut low, mut high) = (0, sums.len() - 1);
     while high - low > 1 {
         let middle = low + (high - low) / 2;

@@ -6,7 +6,8 @@ use super::catalogue::{Kind, kilobytes};
 use super::eviction::Policy;
 use super::globe::{REGIONS, Region, between};
 use super::metrics::HIT_RATIO;
-use super::model::{self, Cdn, Mistake};
+use super::model::{Cdn, Mistake};
+use super::requests;
 use crate::che;
 use lab_kit::Source;
 use lab_kit::measure::Formula;
@@ -42,13 +43,13 @@ pub(super) const FORMULAS: &[Formula] = &[
                     INFOCOM 2003",
             url: "https://doi.org/10.1109/INFCOM.2003.1208693",
         },
-        value: renewals,
+        value: ttl_hit_ratio,
     },
 ];
 
 /// A response that an edge can cache, with its request rate.
 #[derive(Clone, Copy)]
-struct Asked {
+struct Demand {
     /// Requests a second.
     rate: f64,
     /// In kilobytes.
@@ -60,33 +61,33 @@ struct Asked {
 }
 
 /// The cacheable responses that users request from an edge.
-fn asked(model: &Cdn, edge: Region) -> Vec<Asked> {
+fn demands(model: &Cdn, edge: Region) -> Vec<Demand> {
     let regions = (0..REGIONS.len() as Region).filter(|region| {
         let nearest = (0..model.edges).min_by_key(|edge| between(*region, *edge));
         nearest == Some(edge)
     });
     let share: u32 = regions.map(|region| REGIONS[usize::from(region)].share).sum();
     let all = f64::from(model.visits_per_s) * f64::from(share) / 100.0;
-    let mut asked = Vec::new();
+    let mut demands = Vec::new();
     for object in 0..model.catalogue.count() {
         let (rate, size) = (all * model.catalogue.share(object), kilobytes(object));
-        let fetch = model::fetch(edge, size).as_secs_f64();
+        let fetch = requests::fetch_time(edge, size).as_secs_f64();
         let lifetime = model.fresh_s(object).into();
-        let one = Asked { rate, size: size.into(), fetch, lifetime };
+        let demand = Demand { rate, size: size.into(), fetch, lifetime };
         match Kind::of(object) {
-            Kind::Picture => asked.push(one),
+            Kind::Picture => demands.push(demand),
             // There is one variant for each language, and both are equally popular.
-            Kind::Page => asked.extend([Asked { rate: rate / 2.0, ..one }; 2]),
+            Kind::Page => demands.extend([Demand { rate: rate / 2.0, ..demand }; 2]),
             Kind::Account => {}
         }
     }
-    asked
+    demands
 }
 
 /// The model, if its parameters meet the assumptions that all formulas share.
-fn plain(knobs: &[i64]) -> Result<Cdn, Cow<'static, str>> {
+fn supported_model(knobs: &[i64]) -> Result<Cdn, Cow<'static, str>> {
     let model = Cdn::of(knobs)?;
-    let hindrance = [
+    let obstacles = [
         (model.visits_per_s == 0, "No requests come by themselves. Raise “requests”."),
         (model.edges == 0, "There is no edge."),
         (
@@ -103,22 +104,22 @@ fn plain(knobs: &[i64]) -> Result<Cdn, Cow<'static, str>> {
             "It does not hold where objects change. Set “changes every” to 0.",
         ),
     ];
-    match hindrance.into_iter().find(|(hinders, _)| *hinders) {
+    match obstacles.into_iter().find(|(applies, _)| *applies) {
         Some((_, why)) => Err(why.into()),
         None => Ok(model),
     }
 }
 
 /// The overall hit ratio in per cent. `hit` gives the hit probability of one response at one edge.
-fn percent(model: &Cdn, hit: impl Fn(Region, Asked) -> f64) -> f64 {
+fn percent(model: &Cdn, hit: impl Fn(Region, Demand) -> f64) -> f64 {
     let all = (0..model.edges)
-        .flat_map(|edge| asked(model, edge).into_iter().map(move |one| (edge, one)));
-    let hits: f64 = all.map(|(edge, one)| one.rate * hit(edge, one)).sum();
+        .flat_map(|edge| demands(model, edge).into_iter().map(move |demand| (edge, demand)));
+    let hits: f64 = all.map(|(edge, demand)| demand.rate * hit(edge, demand)).sum();
     hits * 100.0 / f64::from(model.visits_per_s)
 }
 
 fn che(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
-    let model = plain(knobs)?;
+    let model = supported_model(knobs)?;
     let held: che::Held = match model.room.policy {
         Policy::Lru => che::under_lru,
         Policy::Fifo => che::under_fifo,
@@ -127,34 +128,36 @@ fn che(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     if model.machines > 1 {
         return Err("It holds only where an edge has one machine.".into());
     }
-    let room = f64::from(model.room.kilobytes);
+    let capacity = f64::from(model.room.kilobytes);
     // An object that is larger than the capacity is never stored.
-    let held =
-        |one: Asked, time| if one.size > room { 0.0 } else { held(one.rate, one.fetch, time) };
+    let held = |demand: Demand, time| {
+        if demand.size > capacity { 0.0 } else { held(demand.rate, demand.fetch, time) }
+    };
     let mut times = Vec::new();
     for edge in 0..model.edges {
-        let asked = asked(&model, edge);
-        let used = |time| asked.iter().map(|one| one.size * held(*one, time)).sum::<f64>();
-        let lifetime = asked.iter().map(|one| one.lifetime).fold(f64::MAX, f64::min);
-        times.push(che::characteristic_time(room, lifetime, &used).ok_or(
+        let demands = demands(&model, edge);
+        let used =
+            |time| demands.iter().map(|demand| demand.size * held(*demand, time)).sum::<f64>();
+        let lifetime = demands.iter().map(|demand| demand.lifetime).fold(f64::MAX, f64::min);
+        times.push(che::characteristic_time(capacity, lifetime, &used).ok_or(
             "Copies become stale before they are removed. Raise “TTL”, or give the edges \
              less capacity.",
         )?);
     }
-    Ok(percent(&model, |edge, one| held(one, times[usize::from(edge)])))
+    Ok(percent(&model, |edge, demand| held(demand, times[usize::from(edge)])))
 }
 
-fn renewals(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
-    let model = plain(knobs)?;
-    let all: f64 = asked(&model, 0).iter().map(|one| one.size).sum();
+fn ttl_hit_ratio(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
+    let model = supported_model(knobs)?;
+    let all: f64 = demands(&model, 0).iter().map(|demand| demand.size).sum();
     if all > f64::from(model.room.kilobytes) {
         return Err("Not all objects fit in an edge. Raise “capacity per machine”.".into());
     }
     // The first request after a TTL has ended revalidates the copy and begins the next TTL. Requests that come before
     // the 304 wait for it, and are not hits.
-    let hit = |edge, one: Asked| {
-        let confirmed = model::fetch(edge, 0).as_secs_f64();
-        one.rate * (one.lifetime - confirmed) / (1.0 + one.rate * one.lifetime)
+    let hit = |edge, demand: Demand| {
+        let confirmed = requests::fetch_time(edge, 0).as_secs_f64();
+        demand.rate * (demand.lifetime - confirmed) / (1.0 + demand.rate * demand.lifetime)
     };
     Ok(percent(&model, hit))
 }

@@ -9,9 +9,9 @@ use lab_kit::Source;
 use lab_kit::check::grid::{Axis, Claim, Grid};
 
 /// Budgets for `requests` requests, and for `purges` new versions and as many purges.
-const fn limits(asks: u8, purges: u8) -> Purse {
+const fn limits(requests: u8, purges: u8) -> Purse {
     let mut purse = [0; Budget::KINDS];
-    purse[ASKS.0 as usize] = asks;
+    purse[ASKS.0 as usize] = requests;
     purse[VERSIONS.0 as usize] = purges;
     purse[PURGES.0 as usize] = purges;
     purse
@@ -29,12 +29,12 @@ const REFRESH: i64 = 6;
 const COLLAPSING: Axis = Axis { knob: "collapsing", values: &[0, 1] };
 const SHIELD: Axis = Axis { knob: "shield", values: &[0, 1] };
 
-fn is_right(knobs: &[i64]) -> bool {
+fn has_no_mistake(knobs: &[i64]) -> bool {
     value(knobs, "mistake") == NONE
 }
 
 const fn claim(text: &'static str, title: &'static str, url: &'static str) -> Claim {
-    Claim { text, source: Source { title, url }, holds: is_right, differs: None }
+    Claim { text, source: Source { title, url }, holds: has_no_mistake, differs: None }
 }
 
 pub(super) const GRIDS: &[Grid] = &[
@@ -106,7 +106,7 @@ pub(super) const GRIDS: &[Grid] = &[
         rows: Axis { knob: "mistake", values: &[NONE, EDGES_FIRST] },
         columns: SHIELD,
         claim: Claim {
-            holds: |knobs| is_right(knobs) || value(knobs, "shield") == 0,
+            holds: |knobs| has_no_mistake(knobs) || value(knobs, "shield") == 0,
             ..claim(
                 "it holds exactly when the shield goes first, or there is none",
                 "Fastly, “Purging best practices”: race conditions with shielding",
@@ -124,7 +124,7 @@ pub(super) const GRIDS: &[Grid] = &[
         rows: Axis { knob: "mistake", values: &[NONE, FROM_ARRIVAL] },
         columns: SHIELD,
         claim: Claim {
-            holds: |knobs| is_right(knobs) || value(knobs, "shield") == 0,
+            holds: |knobs| has_no_mistake(knobs) || value(knobs, "shield") == 0,
             ..claim(
                 "it holds exactly when a response’s age counts from its Date, or no cache asks \
                  another",

@@ -46,7 +46,7 @@ impl Cdn {
     }
 
     /// The headers of a user's request.
-    fn asks(&self, object: Object, who: UserId) -> Vec<(&'static str, String)> {
+    fn request_headers(&self, object: Object, who: UserId) -> Vec<(&'static str, String)> {
         let mut fields = vec![(LANGUAGE, ["en", "fr"][usize::from(language(who))].to_owned())];
         if self.needs_cookie(object) {
             fields.push(("cookie", format!("user={who}")));
@@ -58,7 +58,7 @@ impl Cdn {
     }
 
     /// The headers of a response.
-    fn says(&self, copy: &Copy) -> Vec<(&'static str, String)> {
+    fn response_headers(&self, copy: &Copy) -> Vec<(&'static str, String)> {
         if self.needs_cookie(copy.object) {
             return vec![("etag", format!("\"{}-{}\"", copy.made_for, copy.version))];
         }
@@ -81,14 +81,21 @@ impl Cdn {
     }
 
     /// The response to a user's request as a cache stores it; `None` if it is not storable.
-    pub(super) fn keep(&self, copy: Copy, who: UserId, asked: Time, now: Time) -> Option<Stored> {
+    pub(super) fn to_stored(
+        &self,
+        copy: Copy,
+        who: UserId,
+        asked: Time,
+        now: Time,
+    ) -> Option<Stored> {
         // The real edge's rules must keep accounts apart. For the rest, “stale-if-error” alone decides.
         let mut rules = Rules::default();
         if !self.needs_cookie(copy.object) {
             rules.disconnected_s = 0;
         }
-        let request = Request { method: "GET", path: "/", fields: &self.asks(copy.object, who) };
-        let fields = self.says(&copy);
+        let request =
+            Request { method: "GET", path: "/", fields: &self.request_headers(copy.object, who) };
+        let fields = self.response_headers(&copy);
         let exchange = Exchange {
             asked_ms: calendar_ms(asked),
             answered_ms: calendar_ms(now),
@@ -107,19 +114,20 @@ impl Cdn {
 
     /// Whether the request's headers allow its response to be shared with other users.
     pub(super) fn is_shared(&self, object: Object, who: UserId) -> bool {
-        !self.asks(object, who).iter().any(|(name, _)| *name == "authorization")
+        !self.request_headers(object, who).iter().any(|(name, _)| *name == "authorization")
     }
 
     /// Whether a stored response matches a user's request under `Vary`.
-    pub(super) fn is_for(&self, stored: &Stored, who: UserId) -> bool {
-        let says = |who| vary::variant(&self.asks(stored.copy.object, who), &[LANGUAGE]);
-        !stored.is_varied || says(who) == says(stored.copy.made_for)
+    pub(super) fn matches_vary(&self, stored: &Stored, who: UserId) -> bool {
+        let variant =
+            |who| vary::variant(&self.request_headers(stored.copy.object, who), &[LANGUAGE]);
+        !stored.is_varied || variant(who) == variant(stored.copy.made_for)
     }
 
     /// Whether a coalesced request may get the response that was fetched for another user.
     pub(super) fn serves_waiter(&self, stored: &Stored, who: UserId, now: Time) -> bool {
         let is_allowed = stored.terms().serves_waiters(calendar_ms(now));
-        (is_allowed || self.catalogue.accounts.leak_to_waiters) && self.is_for(stored, who)
+        (is_allowed || self.catalogue.accounts.leak_to_waiters) && self.matches_vary(stored, who)
     }
 
     /// The version that the origin can confirm for a person. Another person's account has another entity tag.

@@ -4,7 +4,7 @@ use kernel::{Figure, Place, Row, Sign, Standing};
 
 use super::fact::Fact;
 use super::globe::REGIONS;
-use super::message::{End, Event, SiteNo};
+use super::message::{Endpoint, Event, SiteNo};
 use super::model::Cdn;
 use super::state::{Health, State};
 use super::words::{object, site};
@@ -15,22 +15,22 @@ pub const DOLLARS_PER_GB: f64 = 0.09;
 
 /// The origin's egress cost for a million requests, in dollars.
 pub fn dollars(state: &State) -> Option<f64> {
-    let notes = &state.notes.0;
-    let kb_each = notes.loaded_kb as f64 / notes.got as f64;
-    (notes.got > 0).then_some(kb_each * DOLLARS_PER_GB)
+    let stats = &state.notes.0;
+    let kb_each = stats.loaded_kb as f64 / stats.got as f64;
+    (stats.got > 0).then_some(kb_each * DOLLARS_PER_GB)
 }
 
 pub(super) fn figures(model: &Cdn, state: &State) -> Vec<Figure> {
-    let notes = &state.notes.0;
-    let all = notes.by_edges(model.edges);
+    let stats = &state.notes.0;
+    let all = stats.by_edges(model.edges);
     let figure = |key, label, value: Option<f64>, unit| Figure { key, label, value, unit };
-    let each = |sum: f64| (notes.got > 0).then(|| sum / notes.got as f64);
-    let age = each(notes.age.as_secs_f64());
-    let outdated = each(notes.outdated as f64 * 100.0);
+    let each = |sum: f64| (stats.got > 0).then(|| sum / stats.got as f64);
+    let age = each(stats.age.as_secs_f64());
+    let outdated = each(stats.outdated as f64 * 100.0);
     vec![
         figure("hits", "hit ratio", all.percent(), "%"),
         figure("byte_hits", "byte hit ratio", all.percent_of_bytes(), "%"),
-        figure("loads", "requests at the origin", Some(notes.loaded as f64), ""),
+        figure("loads", "requests at the origin", Some(stats.loaded as f64), ""),
         figure("age", "age of a response", age, "s"),
         figure("outdated", "old versions seen", outdated, "%"),
         figure("money", "cost per million requests", dollars(state), "$"),
@@ -44,12 +44,12 @@ pub(super) fn nodes(model: &Cdn) -> Vec<String> {
     people.chain(sites).chain(["the origin".to_owned()]).collect()
 }
 
-fn node(model: &Cdn, end: End) -> u8 {
+fn node(model: &Cdn, end: Endpoint) -> u8 {
     let people = REGIONS.len() as u8;
     match end {
-        End::Person(who) => who / 2,
-        End::Site(number) => people + number,
-        End::Origin => people + model.edges + u8::from(model.has_shield),
+        Endpoint::Person(who) => who / 2,
+        Endpoint::Site(number) => people + number,
+        Endpoint::Origin => people + model.edges + u8::from(model.has_shield),
     }
 }
 
@@ -57,7 +57,7 @@ pub(super) fn standing(model: &Cdn, state: &State, number: u8) -> Standing {
     let is_down = match number.checked_sub(REGIONS.len() as u8) {
         None => false,
         Some(place) if usize::from(place) < state.sites.len() => !state.site(place).is_up,
-        Some(_) => state.origin == Health::Down && number == node(model, End::Origin),
+        Some(_) => state.origin == Health::Down && number == node(model, Endpoint::Origin),
     };
     if is_down { Standing::Down } else { Standing::Up }
 }
@@ -66,21 +66,21 @@ pub(super) fn place(model: &Cdn, event: &Event) -> Option<Place> {
     let wire = |from, to| Some(Place::Wire { from: node(model, from), to: node(model, to) });
     match event {
         Event::Visit | Event::Change | Event::Wave(_) | Event::Done => None,
-        Event::Asked(to, guest) => wire(guest.from, *to),
-        Event::Told(from, guest, _) => wire(*from, guest.from),
-        Event::Purge(site, _) => wire(End::Origin, End::Site(*site)),
-        Event::Purged(site, _) => wire(End::Site(*site), End::Origin),
+        Event::Asked(to, waiter) => wire(waiter.from, *to),
+        Event::Told(from, waiter, _) => wire(*from, waiter.from),
+        Event::Purge(site, _) => wire(Endpoint::Origin, Endpoint::Site(*site)),
+        Event::Purged(site, _) => wire(Endpoint::Site(*site), Endpoint::Origin),
     }
 }
 
 pub(super) fn sign(model: &Cdn, fact: &Fact) -> Option<Sign> {
     let at = |end| node(model, end);
     Some(match fact {
-        Fact::Joined(site, _) => Sign::Note(at(End::Site(*site))),
-        Fact::Failed(who, _) => Sign::Note(at(End::Person(*who))),
-        Fact::Published(..) | Fact::PurgeDone(_) => Sign::Decision(at(End::Origin)),
+        Fact::Joined(site, _) => Sign::Note(at(Endpoint::Site(*site))),
+        Fact::Failed(who, _) => Sign::Note(at(Endpoint::Person(*who))),
+        Fact::Published(..) | Fact::PurgeDone(_) => Sign::Decision(at(Endpoint::Origin)),
         Fact::PurgeBegan(_) | Fact::OriginFails(false) | Fact::OriginMended => {
-            Sign::Note(at(End::Origin))
+            Sign::Note(at(Endpoint::Origin))
         }
         _ => return None,
     })
@@ -113,7 +113,7 @@ pub(super) fn outline(model: &Cdn, state: &State) -> Vec<Row> {
         rows.push(Row::new(name, "waits for", waits.collect::<Vec<_>>().join(", ")));
     }
     if !state.queue.is_empty() {
-        let waits = state.queue.iter().map(|guest| object(guest.request.object));
+        let waits = state.queue.iter().map(|waiter| object(waiter.request.object));
         rows.push(Row::new("the origin", "waits", waits.collect::<Vec<_>>().join(", ")));
     }
     for item in &state.items {

@@ -28,30 +28,38 @@ pub(super) const COLLAPSED: &str = "One answer serves two requests";
 
 pub(super) const LAWS: &[Law<Cdn>] = &[
     Law::always_told(NOT_TOO_OLD, |model, _, facts| {
-        let old = got(facts).find(|got| got.is_old);
-        let Some(got) = old else { return Ok(()) };
-        let (who, what) = (person(got.who), object(got.object));
-        let allowed = model.fresh_s(got.object).to_string();
+        let old = deliveries(facts).find(|delivery| delivery.is_old);
+        let Some(delivery) = old else { return Ok(()) };
+        let (who, what) = (person(delivery.who), object(delivery.object));
+        let allowed = model.fresh_s(delivery.object).to_string();
         Err([who, " gets ", &what, " that was made more than ", &allowed, " s ago"].concat().into())
     }),
     Law::always_told(PRIVATE, |_, _, facts| {
-        let other =
-            |got: &&Delivery| Kind::of(got.object) == Kind::Account && got.made_for != got.who;
-        match got(facts).find(other) {
-            Some(got) => Err([person(got.who), " sees the account of ", person(got.made_for)]
-                .concat()
-                .into()),
+        let other = |delivery: &&Delivery| {
+            Kind::of(delivery.object) == Kind::Account && delivery.made_for != delivery.who
+        };
+        match deliveries(facts).find(other) {
+            Some(delivery) => {
+                Err([person(delivery.who), " sees the account of ", person(delivery.made_for)]
+                    .concat()
+                    .into())
+            }
             None => Ok(()),
         }
     }),
     Law::always_told(LANGUAGE, |_, _, facts| {
-        let other = |got: &&Delivery| {
-            Kind::of(got.object) == Kind::Page && language(got.made_for) != language(got.who)
+        let other = |delivery: &&Delivery| {
+            Kind::of(delivery.object) == Kind::Page
+                && language(delivery.made_for) != language(delivery.who)
         };
-        match got(facts).find(other) {
-            Some(got) => {
-                let words =
-                    [person(got.who), " gets ", &object(got.object), " in another language"];
+        match deliveries(facts).find(other) {
+            Some(delivery) => {
+                let words = [
+                    person(delivery.who),
+                    " gets ",
+                    &object(delivery.object),
+                    " in another language",
+                ];
                 Err(words.concat().into())
             }
             None => Ok(()),
@@ -76,34 +84,38 @@ pub(super) const LAWS: &[Law<Cdn>] = &[
             None => Ok(()),
         }
     }),
-    Law::always_told(PURGED, |_, _, facts| match got(facts).find(|got| got.version < got.floor) {
-        Some(got) => {
-            let what = object(got.object);
-            Err([person(got.who), " sees ", &what, " as it was before the purge"].concat().into())
+    Law::always_told(PURGED, |_, _, facts| {
+        match deliveries(facts).find(|delivery| delivery.version < delivery.floor) {
+            Some(delivery) => {
+                let what = object(delivery.object);
+                Err([person(delivery.who), " sees ", &what, " as it was before the purge"]
+                    .concat()
+                    .into())
+            }
+            None => Ok(()),
         }
-        None => Ok(()),
     }),
     Law::sometimes_told(CACHED, |_, _, facts| {
-        seen(got(facts).any(|got| got.how == CacheOutcome::Hit))
+        seen(deliveries(facts).any(|delivery| delivery.how == CacheOutcome::Hit))
     }),
     Law::sometimes_told(CONFIRMED, |_, _, facts| {
-        seen(got(facts).any(|got| got.how == CacheOutcome::Revalidated))
+        seen(deliveries(facts).any(|delivery| delivery.how == CacheOutcome::Revalidated))
     }),
     Law::sometimes_told(COLLAPSED, |_, _, facts| {
-        seen(got(facts).any(|got| got.how == CacheOutcome::Collapsed))
+        seen(deliveries(facts).any(|delivery| delivery.how == CacheOutcome::Collapsed))
     }),
     Law::sometimes_told("Someone sees an old version", |_, state: &State, facts| {
-        seen(got(facts).any(|got| got.version < state.version(got.object)))
+        seen(deliveries(facts).any(|delivery| delivery.version < state.version(delivery.object)))
     }),
     Law::sometimes_told("A purged object is requested again", |_, _, facts| {
-        seen(got(facts).any(|got| got.floor > 0))
+        seen(deliveries(facts).any(|delivery| delivery.floor > 0))
     }),
     Law::at_rest("In the end every request is answered", nobody_waits),
 ];
 
-fn got(facts: &[Fact]) -> impl Iterator<Item = &Delivery> {
+fn deliveries(facts: &[Fact]) -> impl Iterator<Item = &Delivery> {
     facts.iter().filter_map(|fact| match fact {
-        Fact::Got(got) => Some(got),
+        Fact::Got(delivery) => Some(delivery),
         _ => None,
     })
 }

@@ -15,7 +15,7 @@ pub type Version = u16;
 
 /// The sender or receiver of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum End {
+pub enum Endpoint {
     /// A user.
     Person(UserId),
     /// An edge, or the shield.
@@ -57,7 +57,7 @@ pub struct Request {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Waiter {
     /// The sender.
-    pub from: End,
+    pub from: Endpoint,
     /// The slot of the cache's fetch; 0 for a user.
     pub slot: u8,
     /// The version that the sender has and wants revalidated: `If-None-Match`.
@@ -135,9 +135,9 @@ pub enum Event {
     /// The origin has generated a response, so one of its workers is free.
     Done,
     /// A request reaches a cache or the origin.
-    Asked(End, Waiter),
+    Asked(Endpoint, Waiter),
     /// A response from this endpoint arrives.
-    Told(End, Waiter, Reply),
+    Told(Endpoint, Waiter, Reply),
     /// A purge reaches a cache.
     Purge(SiteNo, Object),
     /// A cache's acknowledgement of a purge reaches the origin.
@@ -180,19 +180,19 @@ impl WaveKind {
 impl Event {
     /// The lane of a message. Each request has a lane of its own, and so has its response.
     pub(super) fn lane(&self) -> Option<Lane> {
-        let end = |end: &End| match end {
-            End::Person(who) => u32::from(*who),
-            End::Site(site) => 16 + u32::from(*site),
-            End::Origin => 31,
+        let end = |end: &Endpoint| match end {
+            Endpoint::Person(who) => u32::from(*who),
+            Endpoint::Site(site) => 16 + u32::from(*site),
+            Endpoint::Origin => 31,
         };
-        let exchange = |other: &End, guest: &Waiter, way: u32| {
-            let object = u32::from(guest.request.object) % (1 << 12);
-            let slot = u32::from(guest.slot);
-            Lane(way << 30 | end(other) << 25 | end(&guest.from) << 20 | slot << 12 | object)
+        let exchange = |other: &Endpoint, waiter: &Waiter, direction: u32| {
+            let object = u32::from(waiter.request.object) % (1 << 12);
+            let slot = u32::from(waiter.slot);
+            Lane(direction << 30 | end(other) << 25 | end(&waiter.from) << 20 | slot << 12 | object)
         };
         match self {
-            Event::Asked(to, guest) => Some(exchange(to, guest, 0)),
-            Event::Told(from, guest, _) => Some(exchange(from, guest, 1)),
+            Event::Asked(to, waiter) => Some(exchange(to, waiter, 0)),
+            Event::Told(from, waiter, _) => Some(exchange(from, waiter, 1)),
             Event::Purge(site, object) => {
                 Some(Lane(2 << 30 | u32::from(*site) << 16 | u32::from(*object)))
             }
@@ -206,4 +206,4 @@ impl Event {
 
 // The released names.
 #[doc(hidden)]
-pub use self::{CacheOutcome as How, UserId as Who, Waiter as Guest};
+pub use self::{CacheOutcome as How, Endpoint as End, UserId as Who, Waiter as Guest};

@@ -16,9 +16,13 @@ pub(super) const METRICS: &[Metric<Cdn>] = &[
         key: HIT_RATIO,
         label: "hit ratio",
         unit: "%",
-        fold: Fold::Sample(|fact| got(fact).map(|got| if got.how.is_hit() { 100 } else { 0 })),
+        fold: Fold::Sample(|fact| {
+            delivery_of(fact).map(|delivery| if delivery.how.is_hit() { 100 } else { 0 })
+        }),
     },
-    spans("latency", "latency of answered requests", |fact| got(fact).map(|got| got.took)),
+    spans("latency", "latency of answered requests", |fact| {
+        delivery_of(fact).map(|delivery| delivery.took)
+    }),
     spans("europe", "latency of answered requests in Europe", of::<0>),
     spans("asia", "latency of answered requests in Asia", of::<1>),
     spans("north_america", "latency of answered requests in North America", of::<2>),
@@ -44,27 +48,29 @@ pub(super) const METRICS: &[Metric<Cdn>] = &[
         key: "served",
         label: "kilobytes to visitors",
         unit: "kB",
-        fold: Fold::Count(|fact| got(fact).map_or(0, |got| u64::from(kilobytes(got.object)))),
+        fold: Fold::Count(|fact| {
+            delivery_of(fact).map_or(0, |delivery| u64::from(kilobytes(delivery.object)))
+        }),
     },
-    spans("age", "age of a response", |fact| got(fact).map(|got| got.age)),
+    spans("age", "age of a response", |fact| delivery_of(fact).map(|delivery| delivery.age)),
     spans("behind", "time since an old version was replaced", |fact| {
-        got(fact).map(|got| got.behind)
+        delivery_of(fact).map(|delivery| delivery.behind)
     }),
     count("collapsed", "coalesced requests", |fact| {
-        u64::from(got(fact).is_some_and(|got| got.how == CacheOutcome::Collapsed))
+        u64::from(delivery_of(fact).is_some_and(|delivery| delivery.how == CacheOutcome::Collapsed))
     }),
     count("failed", "failed requests", |fact| u64::from(matches!(fact, Fact::Failed(..)))),
 ];
 
-fn got(fact: &Fact) -> Option<&Delivery> {
+fn delivery_of(fact: &Fact) -> Option<&Delivery> {
     match fact {
-        Fact::Got(got) => Some(got),
+        Fact::Got(delivery) => Some(delivery),
         _ => None,
     }
 }
 
 fn of<const REGION: Region>(fact: &Fact) -> Option<Span> {
-    got(fact).filter(|got| got.who / 2 == REGION).map(|got| got.took)
+    delivery_of(fact).filter(|delivery| delivery.who / 2 == REGION).map(|delivery| delivery.took)
 }
 
 const fn spans(

@@ -26,6 +26,7 @@ mod purge;
 mod questions;
 #[cfg(feature = "view")]
 mod real;
+mod requests;
 mod shelf;
 pub mod state;
 mod steps;

@@ -4,18 +4,15 @@
 use std::collections::VecDeque;
 
 use kernel::{
-    Allowance, Budget, Class, Cx, Delay, Draw, Figure, Lane, Law, Metric, Model, Place, Row, Said,
-    Search, Sign, Span, Standing, Until,
+    Allowance, Budget, Class, Cx, Figure, Lane, Law, Metric, Model, Place, Row, Said, Search, Sign,
+    Span, Standing, Until,
 };
 
 use super::action::Action;
-use super::catalogue::{Catalogue, Kind, Object, halve, kilobytes};
-use super::fact::{Delivery, Fact};
-use super::globe::{self, REGIONS, Region};
-use super::message::{
-    CacheOutcome, Copy, End, Event, Reply, Request, Since, SiteNo, UserId, Waiter, Wave,
-};
-use super::notes::Notes;
+use super::catalogue::Catalogue;
+use super::fact::Fact;
+use super::message::{Endpoint, Event, SiteNo, Waiter};
+use super::notes::Stats;
 use super::placing::Placing;
 use super::shelf::{Room, Shelf};
 use super::state::{Health, Site, State};
@@ -33,28 +30,6 @@ pub const CRASHES: Budget = Budget(Budget::FIRST + 3);
 pub const TROUBLES: Budget = Budget(Budget::FIRST + 4);
 /// How often it may send many requests at once.
 pub const WAVES: Budget = Budget(Budget::FIRST + 5);
-
-/// The random stream for the time of the next request.
-const NEXT: u8 = 0;
-/// The random stream for the user's region.
-const WHERE: u8 = 1;
-/// The random stream for the user within the region.
-const WHO: u8 = 2;
-/// The random stream for the requested object.
-const WHAT: u8 = 3;
-/// The random stream for the time and the object of a change at the origin.
-const CHANGE: u8 = 4;
-
-/// How long the origin takes to generate a response.
-const MAKES: Span = Span::millis(15);
-/// The same while the origin is slow.
-const MAKES_SLOWLY: Span = Span::millis(300);
-/// The limit of the origin's queue. Further requests fail.
-const QUEUE: usize = 50;
-/// The factor by which a slow link multiplies the latency.
-const CLOGGED: u64 = 6;
-/// The time to transfer a kilobyte at 100 megabits a second.
-const PER_KILOBYTE: Span = Span::micros(80);
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -111,252 +86,20 @@ kernel::choices! {
     }
 }
 
-/// How long an edge waits for a response from the origin with a body of this size.
-pub(super) fn fetch(edge: Region, kilobytes: u32) -> Span {
-    globe::to_home(edge) * 2 + MAKES + PER_KILOBYTE * u64::from(kilobytes)
-}
-
 impl Cdn {
     /// The shield's number, where there is one.
     pub fn shield(&self) -> Option<SiteNo> {
         self.has_shield.then_some(self.edges)
     }
 
-    /// The next hop for a request from a user or a site.
-    pub(super) fn upstream(&self, state: &State, from: End) -> End {
-        match (from, self.shield()) {
-            (End::Person(who), _) => self.nearest(state, who / 2),
-            (End::Site(site), Some(shield)) if shield != site && state.site(shield).is_up => {
-                End::Site(shield)
-            }
-            _ => End::Origin,
-        }
-    }
-
     /// A new site with empty caches.
-    pub(super) fn site(&self, number: SiteNo) -> Site {
+    pub(super) fn new_site(&self, number: SiteNo) -> Site {
         // The shield is one machine with as much room as an edge.
         let is_shield = Some(number) == self.shield();
         let (machines, times) = if is_shield { (1, self.machines) } else { (self.machines, 1) };
         let room = Room { kilobytes: self.room.kilobytes * u32::from(times), ..self.room };
         let machines = (0..machines).map(|_| Some(Shelf::new(room))).collect();
         Site { is_up: true, machines, fetches: Vec::new() }
-    }
-
-    /// The nearest edge that is up, seen from a region; the origin where there is none.
-    pub fn nearest(&self, state: &State, region: Region) -> End {
-        let up = (0..self.edges).filter(|edge| state.site(*edge).is_up);
-        up.min_by_key(|edge| globe::between(region, *edge)).map_or(End::Origin, End::Site)
-    }
-
-    /// The one-way latency between two endpoints.
-    pub(super) fn way(&self, state: &State, one: End, other: End) -> Span {
-        let region = |end: End| match end {
-            End::Person(who) => Some(who / 2),
-            End::Site(site) if site < self.edges => Some(site),
-            End::Site(_) | End::Origin => None,
-        };
-        let far = match (region(one), region(other)) {
-            (Some(from), Some(to)) if from == to => Span::ZERO,
-            (Some(from), Some(to)) => globe::between(from, to),
-            (Some(from), None) | (None, Some(from)) => globe::to_home(from),
-            (None, None) => globe::NEXT_DOOR,
-        };
-        let is_clogged = [one, other].into_iter().filter_map(region).any(|at| state.is_clogged(at));
-        let far = if is_clogged { far * CLOGGED } else { far };
-        let is_person = matches!(one, End::Person(_)) || matches!(other, End::Person(_));
-        if is_person { far + globe::LAST_MILE } else { far }
-    }
-
-    /// A user's request at this moment.
-    pub(super) fn request(&self, state: &State, who: UserId, object: Object) -> Request {
-        Request { who, object, floor: state.floor(object), since: Since::default() }
-    }
-
-    /// A user asks for something.
-    pub(super) fn visit(
-        &self,
-        state: &mut State,
-        who: UserId,
-        object: Object,
-        cx: &mut Cx<'_, Cdn>,
-    ) {
-        let mut request = self.request(state, who, object);
-        cx.record(|now| request.since.0.0 = now);
-        let guest = Waiter { from: End::Person(who), slot: 0, known: None, request };
-        self.ask(state, guest, cx);
-    }
-
-    /// Sends a request to the next hop that is up, or else to the origin.
-    pub(super) fn ask(&self, state: &State, guest: Waiter, cx: &mut Cx<'_, Cdn>) {
-        let to = self.upstream(state, guest.from);
-        cx.after(self.way(state, guest.from, to), Event::Asked(to, guest));
-    }
-
-    /// Sends a response.
-    pub(super) fn send(
-        &self,
-        state: &mut State,
-        from: End,
-        guest: Waiter,
-        reply: Reply,
-        cx: &mut Cx<'_, Cdn>,
-    ) {
-        let size = match &reply {
-            Reply::Whole(copy, ..) => kilobytes(copy.object),
-            Reply::Same(_) | Reply::Failed => 0,
-        };
-        let wait = self.way(state, from, guest.from) + PER_KILOBYTE * u64::from(size);
-        cx.after(wait, Event::Told(from, guest, reply));
-    }
-
-    /// A request reaches the origin.
-    fn asked_origin(&self, state: &mut State, guest: Waiter, cx: &mut Cx<'_, Cdn>) {
-        cx.record(|now| state.notes.0.asked_origin(now));
-        if state.origin == Health::Down || state.queue.len() == QUEUE {
-            return self.leave_unanswered(state, guest, cx);
-        }
-        if self.workers == Some(state.making) {
-            return state.queue.push_back(guest);
-        }
-        self.make(state, guest, cx);
-    }
-
-    /// The origin fails a request.
-    pub(super) fn leave_unanswered(&self, state: &mut State, guest: Waiter, cx: &mut Cx<'_, Cdn>) {
-        cx.tell(Fact::Unanswered(guest.request.object));
-        self.send(state, End::Origin, guest, Reply::Failed, cx);
-    }
-
-    /// The origin generates a response.
-    fn make(&self, state: &mut State, guest: Waiter, cx: &mut Cx<'_, Cdn>) {
-        let object = guest.request.object;
-        let (version, made_for) = (state.version(object), guest.request.who);
-        let copy = Copy { object, version, made_for, made: cx.now(), age_s: 0 };
-        let is_same = guest.known == Some(version);
-        let size = if is_same { 0 } else { kilobytes(object) };
-        let reply =
-            if is_same { Reply::Same(copy) } else { Reply::Whole(copy, CacheOutcome::Miss, false) };
-        cx.record(|_| state.notes.0.loaded_kb += u64::from(size));
-        cx.tell(Fact::Loaded(object, size));
-        let makes = if state.origin == Health::Slow { MAKES_SLOWLY } else { MAKES };
-        if self.workers.is_some() {
-            state.making += 1;
-            cx.after(makes, Event::Done);
-        }
-        let way = self.way(state, End::Origin, guest.from) + PER_KILOBYTE * u64::from(size);
-        cx.after(makes + way, Event::Told(End::Origin, guest, reply));
-    }
-
-    /// A worker of the origin is free, and takes the next queued request.
-    fn on_done(&self, state: &mut State, cx: &mut Cx<'_, Cdn>) {
-        state.making -= 1;
-        if let Some(next) = state.queue.pop_front() {
-            self.make(state, next, cx);
-        }
-    }
-
-    /// A response reaches a user.
-    fn got(&self, state: &mut State, request: Request, reply: Reply, cx: &mut Cx<'_, Cdn>) {
-        let (who, object) = (request.who, request.object);
-        let (mut took, mut behind, mut age) = (Span::ZERO, Span::ZERO, Span::ZERO);
-        let copy = match &reply {
-            Reply::Whole(copy, how, is_old) => Some((copy, *how, *is_old)),
-            Reply::Same(_) | Reply::Failed => None,
-        };
-        cx.record(|now| {
-            took = now.since(request.since.0.0);
-            let replaced = copy.and_then(|(copy, ..)| state.replaced(object, copy.version));
-            behind = replaced.map_or(Span::ZERO, |at| now.since(at));
-            age = copy.map_or(Span::ZERO, |(copy, ..)| now.since(copy.made));
-            let how = copy.map(|(_, how, _)| how);
-            let notes = &mut state.notes.0;
-            notes.answered(who / 2, took, how);
-            notes.got += u64::from(copy.is_some());
-            notes.has_page |= copy.is_some() && Kind::of(object) == Kind::Page;
-            notes.has_account |= copy.is_some() && Kind::of(object) == Kind::Account;
-            notes.outdated += u64::from(replaced.is_some());
-            notes.behind = notes.behind + behind;
-            notes.age = notes.age + age;
-        });
-        cx.tell(match copy {
-            None => Fact::Failed(who, object),
-            Some((copy, how, is_old)) => Fact::Got(Delivery {
-                who,
-                object,
-                how,
-                version: copy.version,
-                floor: request.floor,
-                made_for: copy.made_for,
-                is_old,
-                took,
-                behind,
-                age,
-            }),
-        });
-    }
-
-    /// A random user requests a random object.
-    fn on_visit(&self, state: &mut State, cx: &mut Cx<'_, Cdn>) {
-        if !cx.fault(ASKS, Draw::next(NEXT), 1, 1) {
-            return;
-        }
-        let who = self.somebody(cx);
-        let object = self.catalogue.choose(WHAT, cx);
-        self.visit(state, who, object, cx);
-        let mean = Span::micros(1_000_000 / u64::from(self.visits_per_s.max(1)));
-        let gap = cx.delay(Draw::next(NEXT), Delay::Exponential { mean, most: mean * 4 });
-        cx.after(gap, Event::Visit);
-    }
-
-    /// A random user, weighted by the regions' shares.
-    fn somebody(&self, cx: &mut Cx<'_, Cdn>) -> UserId {
-        let mut sums = [0; REGIONS.len() + 1];
-        for (at, place) in REGIONS.iter().enumerate() {
-            sums[at + 1] = sums[at] + place.share;
-        }
-        let region = halve(&sums, WHERE, cx) as UserId;
-        region * 2 + cx.choose(Draw::next(WHO), 2) as UserId
-    }
-
-    /// A random object changes at the origin.
-    fn on_change(&self, state: &mut State, cx: &mut Cx<'_, Cdn>) {
-        if !cx.fault(VERSIONS, Draw::next(CHANGE), 1, 1) {
-            return;
-        }
-        let object = self.catalogue.choose(CHANGE, cx);
-        self.publish(state, object, cx);
-        let mean = Span::secs(self.change_every_s.into());
-        let gap = cx.delay(Draw::next(CHANGE), Delay::Exponential { mean, most: mean * 4 });
-        cx.after(gap, Event::Change);
-    }
-
-    /// The origin has a new version.
-    pub(super) fn publish(&self, state: &mut State, object: Object, cx: &mut Cx<'_, Cdn>) {
-        let item = state.item_mut(object);
-        item.publish();
-        let version = item.version;
-        cx.record(|now| item.replaced.0[item.replaced.0.len() - 1] = now);
-        cx.tell(Fact::Published(object, version));
-    }
-
-    /// Sends the next request of a wave.
-    fn on_wave(&self, state: &mut State, wave: Wave, cx: &mut Cx<'_, Cdn>) {
-        let who = self.whose(wave, cx);
-        self.visit(state, who, wave.next, cx);
-        if let Some(next) = self.next(wave) {
-            cx.after(wave.kind.pause(), Event::Wave(next));
-        }
-    }
-
-    /// The user who sends the next request of a wave.
-    fn whose(&self, wave: Wave, cx: &mut Cx<'_, Cdn>) -> UserId {
-        match wave.kind {
-            super::message::WaveKind::Crowd => self.somebody(cx),
-            // The scan is one client in Europe, and the crawler is one in North America.
-            super::message::WaveKind::Scan => 0,
-            super::message::WaveKind::Crawl => 4,
-        }
     }
 }
 
@@ -391,14 +134,14 @@ impl Model for Cdn {
     fn start(&self) -> (State, Vec<(Span, Event)>) {
         let sites = self.edges + u8::from(self.has_shield);
         let state = State {
-            sites: (0..sites).map(|number| self.site(number)).collect(),
+            sites: (0..sites).map(|number| self.new_site(number)).collect(),
             origin: Health::Well,
             making: 0,
             queue: VecDeque::new(),
             clogged: 0,
             items: Vec::new(),
             purges: Vec::new(),
-            notes: kernel::Aside(Notes::default()),
+            notes: kernel::Aside(Stats::default()),
         };
         let visit = (self.visits_per_s > 0).then_some((Span::millis(5), Event::Visit));
         let change = (self.change_every_s > 0)
@@ -412,12 +155,12 @@ impl Model for Cdn {
             Event::Change => self.on_change(state, cx),
             Event::Wave(wave) => self.on_wave(state, wave, cx),
             Event::Done => self.on_done(state, cx),
-            Event::Asked(End::Site(site), guest) => self.asked(state, site, guest, cx),
-            Event::Asked(_, guest) => self.asked_origin(state, guest, cx),
-            Event::Told(_, Waiter { from: End::Site(site), slot, .. }, reply) => {
-                self.told(state, (site, slot), reply, cx);
+            Event::Asked(Endpoint::Site(site), waiter) => self.on_request(state, site, waiter, cx),
+            Event::Asked(_, waiter) => self.on_origin_request(state, waiter, cx),
+            Event::Told(_, Waiter { from: Endpoint::Site(site), slot, .. }, reply) => {
+                self.on_reply(state, (site, slot), reply, cx);
             }
-            Event::Told(_, guest, reply) => self.got(state, guest.request, reply, cx),
+            Event::Told(_, waiter, reply) => self.deliver(state, waiter.request, reply, cx),
             Event::Purge(site, object) => self.on_purge(state, site, object, cx),
             Event::Purged(site, object) => self.on_purged(state, site, object, cx),
         }
@@ -428,11 +171,11 @@ impl Model for Cdn {
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
-        self.menu(state, out);
+        self.enabled_actions(state, out);
     }
 
     fn accepts(&self, state: &State, action: &Action) -> bool {
-        self.can(state, *action)
+        self.is_enabled(state, *action)
     }
 
     fn price(&self, action: &Action) -> Option<Budget> {

@@ -12,7 +12,7 @@ use super::shelf;
 
 /// The statistics of a run.
 #[derive(Clone, Debug, Default)]
-pub struct Notes {
+pub struct Stats {
     /// The latest responses in each region, the newest last.
     pub answers: [VecDeque<Answer>; REGIONS.len()],
     /// The latest requests that the edges served, the newest last.
@@ -86,7 +86,7 @@ fn push<T>(list: &mut VecDeque<T>, most: usize, item: T) {
     list.push_back(item);
 }
 
-impl Notes {
+impl Stats {
     /// Records a response to a user of a region.
     pub fn answered(&mut self, region: Region, took: Span, how: Option<CacheOutcome>) {
         let took_us = u32::try_from(took.as_micros()).unwrap_or(u32::MAX);
@@ -108,7 +108,7 @@ impl Notes {
         served.all_kb += size;
         served.hits_kb += u64::from(is_hit) * size;
         if is_edge {
-            push(&mut self.uses, USES, Use { site, key: shelf::may_hold(object, who), is_hit });
+            push(&mut self.uses, USES, Use { site, key: shelf::shared_key(object, who), is_hit });
         }
         is_hit && self.served[usize::from(site)].hits == 1
     }
@@ -134,9 +134,10 @@ impl Notes {
 
     /// The hit ratio of the latest requests in per cent, at one edge or at all edges.
     pub fn percent(&self, site: Option<SiteNo>) -> Option<f64> {
-        let uses = self.uses.iter().filter(|one| site.is_none_or(|site| one.site == site));
-        let (all, hits) =
-            uses.fold((0_u32, 0_u32), |(all, hits), one| (all + 1, hits + u32::from(one.is_hit)));
+        let uses = self.uses.iter().filter(|request| site.is_none_or(|site| request.site == site));
+        let (all, hits) = uses.fold((0_u32, 0_u32), |(all, hits), request| {
+            (all + 1, hits + u32::from(request.is_hit))
+        });
         (all > 0).then(|| f64::from(hits) * 100.0 / f64::from(all))
     }
 
@@ -144,7 +145,7 @@ impl Notes {
     /// even if it knows all requests in advance.
     pub fn percent_at_best(&self, kilobytes_each: u64, keys: u32) -> Option<f64> {
         let hits = |site| {
-            let uses: Vec<&Use> = self.uses.iter().filter(|one| one.site == site).collect();
+            let uses: Vec<&Use> = self.uses.iter().filter(|request| request.site == site).collect();
             most_hits(&uses, kilobytes_each, keys)
         };
         let hits: usize = (0..REGIONS.len() as SiteNo).map(hits).sum();
@@ -162,9 +163,9 @@ impl Notes {
 fn most_hits(uses: &[&Use], kilobytes: u64, keys: u32) -> usize {
     let mut latest = vec![None; keys as usize];
     let mut costs = Vec::new();
-    for (at, one) in (0_u64..).zip(uses) {
-        let Some(key) = one.key else { continue };
-        let since = latest[key as usize].replace(at).or(one.is_hit.then_some(0));
+    for (at, request) in (0_u64..).zip(uses) {
+        let Some(key) = request.key else { continue };
+        let since = latest[key as usize].replace(at).or(request.is_hit.then_some(0));
         costs.extend(since.map(|since| u64::from(shelf::size(key)) * (at - since)));
     }
     order::numbers(&mut costs);
@@ -198,3 +199,7 @@ impl Served {
         }
     }
 }
+
+// The released name.
+#[doc(hidden)]
+pub use self::Stats as Notes;

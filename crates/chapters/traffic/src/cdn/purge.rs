@@ -7,7 +7,7 @@ use kernel::Cx;
 
 use super::catalogue::Object;
 use super::fact::Fact;
-use super::message::{End, Event, SiteNo};
+use super::message::{Endpoint, Event, SiteNo};
 use super::model::{Cdn, Mistake};
 use super::state::{Purge, State};
 
@@ -24,20 +24,21 @@ impl Cdn {
             _ => Purge { object, version, waits: shield, later: edges },
         };
         state.purges.push(purge);
-        self.tell_sites(state, object, purge.waits, cx);
-        self.go_on(state, object, cx);
+        self.send_purges(state, object, purge.waits, cx);
+        self.advance_purge(state, object, cx);
     }
 
     /// Sends the purge to the sites in a bit set.
-    fn tell_sites(&self, state: &State, object: Object, sites: u8, cx: &mut Cx<'_, Cdn>) {
+    fn send_purges(&self, state: &State, object: Object, sites: u8, cx: &mut Cx<'_, Cdn>) {
         for site in (0..state.sites.len() as SiteNo).filter(|site| sites >> site & 1 == 1) {
-            let wait = self.purge_delay + self.way(state, End::Origin, End::Site(site));
+            let wait =
+                self.purge_delay + self.latency(state, Endpoint::Origin, Endpoint::Site(site));
             cx.after(wait, Event::Purge(site, object));
         }
     }
 
     /// When all sites of a phase have acknowledged, starts the next phase or completes the purge.
-    fn go_on(&self, state: &mut State, object: Object, cx: &mut Cx<'_, Cdn>) {
+    fn advance_purge(&self, state: &mut State, object: Object, cx: &mut Cx<'_, Cdn>) {
         // A site that is down holds nothing, and restarts empty.
         let up = (0..).zip(&state.sites).filter(|(_, site)| site.is_up);
         let up = up.fold(0, |up, (number, _)| up | 1 << number);
@@ -56,7 +57,7 @@ impl Cdn {
             cx.tell(Fact::PurgeDone(object));
             return;
         }
-        self.tell_sites(state, object, purge.waits, cx);
+        self.send_purges(state, object, purge.waits, cx);
     }
 
     /// A purge reaches a site.
@@ -68,7 +69,10 @@ impl Cdn {
         cx: &mut Cx<'_, Cdn>,
     ) {
         self.purge_at(state, site, object);
-        cx.after(self.way(state, End::Site(site), End::Origin), Event::Purged(site, object));
+        cx.after(
+            self.latency(state, Endpoint::Site(site), Endpoint::Origin),
+            Event::Purged(site, object),
+        );
     }
 
     /// A site's acknowledgement of a purge arrives.
@@ -82,11 +86,11 @@ impl Cdn {
         for purge in state.purges.iter_mut().filter(|purge| purge.object == object) {
             purge.waits &= !(1 << site);
         }
-        self.go_on(state, object, cx);
+        self.advance_purge(state, object, cx);
     }
 
     /// Purges stop waiting for a site that is down.
-    pub(super) fn forget_in_purges(&self, state: &mut State, site: SiteNo, cx: &mut Cx<'_, Cdn>) {
+    pub(super) fn skip_in_purges(&self, state: &mut State, site: SiteNo, cx: &mut Cx<'_, Cdn>) {
         let objects: Vec<Object> = state.purges.iter().map(|purge| purge.object).collect();
         for object in objects {
             self.on_purged(state, site, object, cx);

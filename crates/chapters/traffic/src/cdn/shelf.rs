@@ -39,7 +39,7 @@ fn key(object: Object, who: UserId) -> Key {
 }
 
 /// The cache key of a user's request, if a shared cache may store the response.
-pub fn may_hold(object: Object, who: UserId) -> Option<Key> {
+pub fn shared_key(object: Object, who: UserId) -> Option<Key> {
     (Kind::of(object) != Kind::Account).then(|| key(object, who))
 }
 
@@ -67,14 +67,14 @@ impl Shelf {
         Shelf { order, held: Vec::new() }
     }
 
-    fn place(&self, key: Key) -> Result<usize, usize> {
+    fn position(&self, key: Key) -> Result<usize, usize> {
         self.held.binary_search_by_key(&key, |held| held.0)
     }
 
     /// What is stored for an object, in any variant.
     pub fn of(&self, object: Object) -> impl Iterator<Item = &Stored> {
         let first = Key::from(object) * LANGUAGES;
-        let (Ok(at) | Err(at)) = self.place(first);
+        let (Ok(at) | Err(at)) = self.position(first);
         self.held[at..]
             .iter()
             .take_while(move |(key, _)| *key < first + LANGUAGES)
@@ -90,11 +90,11 @@ impl Shelf {
     pub fn store(&mut self, stored: Stored) -> u32 {
         let object = stored.copy.object;
         let key = key(object, stored.copy.made_for);
-        let (held, mut gone) = (&mut self.held, 0);
+        let (held, mut evicted) = (&mut self.held, 0);
         let is_kept = self.order.insert(key, kilobytes(object), |other| {
             if let Ok(at) = held.binary_search_by_key(&other, |held| held.0) {
                 held.remove(at);
-                gone += 1;
+                evicted += 1;
             }
         });
         match held.binary_search_by_key(&key, |held| held.0) {
@@ -103,12 +103,12 @@ impl Shelf {
             Ok(at) => _ = held.remove(at),
             Err(_) => {}
         }
-        gone
+        evicted
     }
 
     /// Replaces a stored response by its revalidated copy.
     pub fn confirm(&mut self, stored: Stored) {
-        if let Ok(at) = self.place(key(stored.copy.object, stored.copy.made_for)) {
+        if let Ok(at) = self.position(key(stored.copy.object, stored.copy.made_for)) {
             self.held[at].1 = stored;
         }
     }
@@ -128,7 +128,7 @@ impl Shelf {
     /// The stored responses in each queue of the eviction policy. The next one to be evicted comes last.
     pub fn parts(&self) -> impl Iterator<Item = (&'static str, Vec<&Stored>)> {
         self.order.parts().into_iter().map(|part| {
-            let stored = |key: &Key| Some(&self.held[self.place(*key).ok()?].1);
+            let stored = |key: &Key| Some(&self.held[self.position(*key).ok()?].1);
             (part.name, part.keys.iter().filter_map(stored).collect())
         })
     }

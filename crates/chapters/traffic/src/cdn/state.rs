@@ -6,7 +6,7 @@ use kernel::{Aside, Time};
 
 use super::catalogue::Object;
 use super::message::{SiteNo, UserId, Version, Waiter};
-use super::notes::Notes;
+use super::notes::Stats;
 use super::shelf::Shelf;
 
 /// The state without the messages in flight.
@@ -27,7 +27,7 @@ pub struct State {
     /// Purges that are under way.
     pub purges: Vec<Purge>,
     /// Statistics that serve only the figures.
-    pub notes: Aside<Notes>,
+    pub notes: Aside<Stats>,
 }
 
 /// The origin's health.

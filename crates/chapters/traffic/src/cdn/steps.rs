@@ -2,7 +2,7 @@
 
 use super::action::Action;
 use super::fact::{Delivery, Fact};
-use super::message::{CacheOutcome, End, Event};
+use super::message::{CacheOutcome, Endpoint, Event};
 use super::model::Cdn;
 use super::words::{self, ms, object, person, site};
 use kernel::{Frame, Machine, Tone};
@@ -10,16 +10,18 @@ use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
 
 pub(super) const STEPS: Steps = Steps::new(outcome, fault, "old");
 
-fn answers<'a>(frame: &Frame<'a, Cdn>) -> impl Iterator<Item = &'a Delivery> + use<'a> {
-    facts(frame).filter_map(|fact| if let Fact::Got(got) = fact { Some(got) } else { None })
+fn deliveries<'a>(frame: &Frame<'a, Cdn>) -> impl Iterator<Item = &'a Delivery> + use<'a> {
+    facts(frame)
+        .filter_map(|fact| if let Fact::Got(delivery) = fact { Some(delivery) } else { None })
 }
 
 fn fault(script: &mut Script) -> Option<String> {
     script.settle()?;
     let frame = script.frame::<Cdn>()?;
-    let (who, wanted) = answers(&frame).next().map_or((0, 0), |got| (got.who, got.object));
+    let (who, wanted) =
+        deliveries(&frame).next().map_or((0, 0), |delivery| (delivery.who, delivery.object));
     let (crash, label) = match frame.model.nearest(frame.state, who / 2) {
-        End::Site(edge) => {
+        Endpoint::Site(edge) => {
             (Action::Kill(edge), format!("Crash the edge in {}", site(frame.model, edge)))
         }
         _ => (Action::Down, "Crash the origin".to_owned()),
@@ -32,7 +34,7 @@ fn fault(script: &mut Script) -> Option<String> {
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<Cdn>(machine)?;
     let request = frame.agenda.iter().find_map(|booked| match &booked.event {
-        Event::Asked(_, guest) | Event::Told(_, guest, _) => Some(&guest.request),
+        Event::Asked(_, waiter) | Event::Told(_, waiter, _) => Some(&waiter.request),
         _ => None,
     });
     if let Some(request) = request {
@@ -43,7 +45,7 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     }
     facts(&frame).find_map(|fact| {
         Some(match *fact {
-            Fact::Got(ref got) => answered(&frame, got).marking(person(got.who)),
+            Fact::Got(ref delivery) => answered(&frame, delivery).marking(person(delivery.who)),
             Fact::Failed(who, what) => {
                 let (who, what) = (person(who), object(what));
                 let text = format!(
@@ -66,20 +68,25 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     })
 }
 
-fn answered(frame: &Frame<'_, Cdn>, got: &Delivery) -> Outcome {
-    let (model, state, region) = (frame.model, frame.state, got.who / 2);
-    let (who, what, took) = (person(got.who), object(got.object), ms(got.took));
+fn answered(frame: &Frame<'_, Cdn>, delivery: &Delivery) -> Outcome {
+    let (model, state, region) = (frame.model, frame.state, delivery.who / 2);
+    let (who, what, took) = (person(delivery.who), object(delivery.object), ms(delivery.took));
     let nearest = model.nearest(state, region);
     let source = match nearest {
-        End::Site(edge) => format!("the edge in {}", site(model, edge)),
+        Endpoint::Site(edge) => format!("the edge in {}", site(model, edge)),
         _ => "the origin".to_owned(),
     };
-    let newest =
-        state.items.iter().find(|item| item.object == got.object).map_or(0, |item| item.version);
+    let newest = state
+        .items
+        .iter()
+        .find(|item| item.object == delivery.object)
+        .map_or(0, |item| item.version);
     let upstream = if model.has_shield { "through the shield" } else { "from the origin" };
-    let (tone, text) = match got.how {
+    let (tone, text) = match delivery.how {
         _ if region < model.edges && !state.site(region).is_up => {
-            let before = answers(frame).skip(1).find(|it| it.who == got.who && it.took < got.took);
+            let before = deliveries(frame)
+                .skip(1)
+                .find(|it| it.who == delivery.who && it.took < delivery.took);
             let before = before
                 .map(|it| format!(", and not {} ms as before", ms(it.took)))
                 .unwrap_or_default();
@@ -89,8 +96,8 @@ fn answered(frame: &Frame<'_, Cdn>, got: &Delivery) -> Outcome {
             );
             (Tone::Wait, text)
         }
-        _ if got.version < newest => {
-            let (seen, newest) = (got.version + 1, newest + 1);
+        _ if delivery.version < newest => {
+            let (seen, newest) = (delivery.version + 1, newest + 1);
             let text = format!(
                 "{who} got the old version {seen} of {what} in {took} ms. The origin has version {newest}, but \
                  {source} served a cached copy."
@@ -103,7 +110,7 @@ fn answered(frame: &Frame<'_, Cdn>, got: &Delivery) -> Outcome {
                 "A hit: {who} got {what} in {took} ms, from the copy at {source}. The origin was not asked."
             ),
         ),
-        CacheOutcome::Miss | CacheOutcome::Collapsed if nearest == End::Origin => (
+        CacheOutcome::Miss | CacheOutcome::Collapsed if nearest == Endpoint::Origin => (
             Tone::Ok,
             format!("No edge can answer, so {who} waited {took} ms for {what} from the origin."),
         ),

@@ -6,9 +6,9 @@ use kernel::{Deed, Nature, Recipe, Run, Span, Time, World};
 
 use super::Cdn;
 use super::fact::Fact;
-use super::message::{End, Event, Reply};
+use super::message::{Endpoint, Event, Reply};
 use super::metrics::HIT_RATIO;
-use super::notes::{Notes, Served};
+use super::notes::{Served, Stats};
 use super::words;
 use lab_kit::guide::{Schedule, Stop};
 use lab_kit::testing::{Driver, broken};
@@ -19,7 +19,7 @@ const LAB: Driver<Cdn> = Driver::NEW;
 type Knobs<'a> = &'a [(&'a str, i64)];
 
 /// What a run remembers.
-fn notes(run: &Run) -> Notes {
+fn notes(run: &Run) -> Stats {
     let frame = World::<Cdn>::frame(run.machine(), run.playhead().at);
     frame.expect("it is of this lab").state.notes.0.clone()
 }
@@ -146,7 +146,8 @@ fn an_origin_that_is_down_is_asked_and_gives_no_answer() {
     assert!(came < answers.len() && after.got == came as u64, "{} of {came}", after.got);
     let frame = World::<Cdn>::frame(run.machine(), run.playhead().at).expect("it is of this lab");
     let told = frame.agenda.in_order().map(|booked| &booked.event);
-    let told = told.filter(|event| matches!(event, Event::Told(End::Origin, _, Reply::Failed)));
+    let told =
+        told.filter(|event| matches!(event, Event::Told(Endpoint::Origin, _, Reply::Failed)));
     let captions: BTreeSet<String> = told.map(words::caption).collect();
     assert_eq!(captions, BTreeSet::from(["no response".to_owned()]));
 }

@@ -6,7 +6,7 @@ use super::action::Action;
 use super::catalogue::{Kind, Object};
 use super::fact::{Delivery, Fact};
 use super::globe::REGIONS;
-use super::message::{CacheOutcome, End, Event, Reply, SiteNo, UserId, WaveKind};
+use super::message::{CacheOutcome, Endpoint, Event, Reply, SiteNo, UserId, WaveKind};
 use super::model::Cdn;
 use super::state::{Health, State};
 
@@ -38,8 +38,8 @@ pub fn ms(span: Span) -> String {
 }
 
 /// How a request was answered, in a few words.
-fn how(how: CacheOutcome) -> &'static str {
-    match how {
+fn outcome_name(outcome: CacheOutcome) -> &'static str {
+    match outcome {
         CacheOutcome::Hit => "hit",
         CacheOutcome::Miss => "miss",
         CacheOutcome::Revalidated => "revalidated",
@@ -48,19 +48,26 @@ fn how(how: CacheOutcome) -> &'static str {
     }
 }
 
-fn say_got(got: &Delivery) -> Said {
-    let tone = match got.how {
+fn say_delivery(delivery: &Delivery) -> Said {
+    let tone = match delivery.how {
         CacheOutcome::Hit | CacheOutcome::Revalidated => Tone::Ok,
         CacheOutcome::Stale | CacheOutcome::Collapsed => Tone::Wait,
         CacheOutcome::Miss => Tone::Plain,
     };
-    let after = if got.took == Span::ZERO {
+    let after = if delivery.took == Span::ZERO {
         String::new()
     } else {
-        [" after ", &ms(got.took), " ms"].concat()
+        [" after ", &ms(delivery.took), " ms"].concat()
     };
-    let text =
-        [person(got.who), " gets ", &object(got.object), &after, ": ", how(got.how)].concat();
+    let text = [
+        person(delivery.who),
+        " gets ",
+        &object(delivery.object),
+        &after,
+        ": ",
+        outcome_name(delivery.how),
+    ]
+    .concat();
     Said { tone, ..Said::plain(text) }
 }
 
@@ -72,7 +79,7 @@ pub(super) fn say(model: &Cdn, fact: &Fact) -> Said {
     };
     let region = |number: u8| REGIONS[usize::from(number)].name;
     match fact {
-        Fact::Got(got) => say_got(got),
+        Fact::Got(delivery) => say_delivery(delivery),
         Fact::Failed(who, what) => {
             Said::mark(Tone::Lost, [person(*who), " does not get ", &object(*what)].concat())
         }
@@ -143,16 +150,16 @@ pub(super) fn say(model: &Cdn, fact: &Fact) -> Said {
 }
 
 /// The name of an endpoint.
-pub fn end(model: &Cdn, end: End) -> String {
+pub fn end(model: &Cdn, end: Endpoint) -> String {
     match end {
-        End::Person(who) => person(who).to_owned(),
-        End::Site(number) => site(model, number),
-        End::Origin => "the origin".to_owned(),
+        Endpoint::Person(who) => person(who).to_owned(),
+        Endpoint::Site(number) => site(model, number),
+        Endpoint::Origin => "the origin".to_owned(),
     }
 }
 
 pub(super) fn name_event(model: &Cdn, event: &Event) -> String {
-    let from_to = |from: End, to: End| {
+    let from_to = |from: Endpoint, to: Endpoint| {
         [&caption(event), ", ", &end(model, from), " to ", &end(model, to)].concat()
     };
     match event {
@@ -160,10 +167,10 @@ pub(super) fn name_event(model: &Cdn, event: &Event) -> String {
         Event::Change => "something changes at the origin".into(),
         Event::Wave(_) => "the next of many requests".into(),
         Event::Done => "the origin has made a response".into(),
-        Event::Asked(to, guest) => from_to(guest.from, *to),
-        Event::Told(from, guest, _) => from_to(*from, guest.from),
-        Event::Purge(site, _) => from_to(End::Origin, End::Site(*site)),
-        Event::Purged(site, _) => from_to(End::Site(*site), End::Origin),
+        Event::Asked(to, waiter) => from_to(waiter.from, *to),
+        Event::Told(from, waiter, _) => from_to(*from, waiter.from),
+        Event::Purge(site, _) => from_to(Endpoint::Origin, Endpoint::Site(*site)),
+        Event::Purged(site, _) => from_to(Endpoint::Site(*site), Endpoint::Origin),
     }
 }
 
@@ -173,13 +180,13 @@ pub(super) fn caption(event: &Event) -> String {
         Event::Change => "changes".into(),
         Event::Wave(_) => "next request".into(),
         Event::Done => "done".into(),
-        Event::Asked(_, guest) if guest.known.is_some() => {
-            [&object(guest.request.object), " unchanged?"].concat()
+        Event::Asked(_, waiter) if waiter.known.is_some() => {
+            [&object(waiter.request.object), " unchanged?"].concat()
         }
-        Event::Asked(_, guest) => [&object(guest.request.object), "?"].concat(),
-        Event::Told(_, guest, Reply::Whole(..)) => object(guest.request.object),
+        Event::Asked(_, waiter) => [&object(waiter.request.object), "?"].concat(),
+        Event::Told(_, waiter, Reply::Whole(..)) => object(waiter.request.object),
         Event::Told(_, _, Reply::Same(_)) => "304 unchanged".into(),
-        Event::Told(End::Origin, _, Reply::Failed) => "no response".into(),
+        Event::Told(Endpoint::Origin, _, Reply::Failed) => "no response".into(),
         Event::Told(_, _, Reply::Failed) => "502".into(),
         Event::Purge(_, what) => ["purge ", &object(*what)].concat(),
         Event::Purged(..) => "purged".into(),
@@ -220,8 +227,8 @@ pub(super) fn name_action(model: &Cdn, action: Action) -> String {
 
 /// The picture in one or two sentences.
 pub(super) fn summary(model: &Cdn, state: &State) -> String {
-    let notes = &state.notes.0;
-    let hits = match notes.by_edges(model.edges).percent() {
+    let stats = &state.notes.0;
+    let hits = match stats.by_edges(model.edges).percent() {
         Some(percent) => [&fixed(percent, 0), " % of responses come from the edges"].concat(),
         None => "No edge has answered yet".to_owned(),
     };
@@ -234,7 +241,7 @@ pub(super) fn summary(model: &Cdn, state: &State) -> String {
         Health::Slow => " It is slow.",
         Health::Down => " It is down.",
     };
-    let loaded = match notes.loaded {
+    let loaded = match stats.loaded {
         1 => "once".to_owned(),
         count => count.to_string() + " times",
     };

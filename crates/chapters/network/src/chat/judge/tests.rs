@@ -23,34 +23,34 @@ const SESSION: &str = "\
 0 rested
 ";
 
-fn judged(session: &str) -> Sentence {
+fn judged(session: &str) -> Report {
     let text = format!("# faultline chat journal 1\n{session}");
     judge(&Journal::read(&text).unwrap())
 }
 
 /// The session with a line put into another's place: none, one or more.
-fn doctored(line: &str, instead: &str) -> Sentence {
+fn doctored(line: &str, instead: &str) -> Report {
     let line = format!("{line}\n");
     assert_eq!(SESSION.matches(&line).count(), 1, "{line}");
     judged(&SESSION.replace(&line, instead))
 }
 
 /// The laws that are broken, and where.
-fn broken(sentence: &Sentence) -> Vec<(&'static str, u64)> {
-    assert_eq!(sentence.refused, None);
+fn broken(report: &Report) -> Vec<(&'static str, u64)> {
+    assert_eq!(report.refused, None);
     let broken = |(law, verdict): &(&'static str, Verdict)| match verdict {
         Verdict::Broken(wrong) => Some((*law, wrong.line)),
         Verdict::Holds | Verdict::Open(_) => None,
     };
-    sentence.laws.iter().filter_map(broken).collect()
+    report.laws.iter().filter_map(broken).collect()
 }
 
 #[test]
 fn what_happened_as_it_should_is_found_right() {
-    let sentence = judged(SESSION);
-    assert!(sentence.holds());
-    assert_eq!(sentence.lines, 19);
-    assert!(sentence.laws.iter().all(|(_, verdict)| *verdict == Verdict::Holds));
+    let report = judged(SESSION);
+    assert!(report.holds());
+    assert_eq!(report.lines, 19);
+    assert!(report.laws.iter().all(|(_, verdict)| *verdict == Verdict::Holds));
     // Before it came to rest, nobody can say that nothing is missing.
     let open = doctored("0 rested", "");
     assert!(open.holds() && matches!(open.laws[4].1, Verdict::Open(_)));
@@ -105,7 +105,7 @@ fn a_resumed_client_is_held_to_where_it_was() {
 
 #[test]
 fn what_cannot_have_happened_is_refused() {
-    let refused = |sentence: Sentence| sentence.refused.unwrap();
+    let refused = |report: Report| report.refused.unwrap();
     let unasked = refused(doctored("0 said 1", ""));
     assert_eq!((unasked.line, unasked.member), (4, 0));
     assert!(unasked.why.contains("has sent nothing"));
@@ -140,7 +140,7 @@ proptest::proptest! {
                 _ => Line::Rested,
             });
         }
-        let sentence = judge(&journal);
-        proptest::prop_assert_eq!(sentence.refused.is_none(), sentence.lines == journal.lines().len() as u64);
+        let report = judge(&journal);
+        proptest::prop_assert_eq!(report.refused.is_none(), report.lines == journal.lines().len() as u64);
     }
 }

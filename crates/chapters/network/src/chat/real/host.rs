@@ -18,12 +18,12 @@ use std::collections::BTreeMap;
 use xxhash_rust::xxh3::xxh3_64;
 
 /// How much of a room is kept, so that all rooms together fit into what a browser gives a site.
-const HOLD: Retention = Retention { entries: 200, bytes: 100_000 };
+const RETENTION: Retention = Retention { entries: 200, bytes: 100_000 };
 /// How many of the latest messages a new member receives.
 const LATEST: usize = 50;
 /// Rooms that are open at once, and members in one.
-const HALLS_MOST: usize = 32;
-const GUESTS_MOST: usize = 64;
+const ROOMS_MAX: usize = 32;
+const MEMBERS_MAX: usize = 64;
 
 /// Where rooms are kept while no tab is open: a text for each.
 pub trait RoomStorage {
@@ -34,84 +34,93 @@ pub trait RoomStorage {
 }
 
 /// The id of a connection to a member.
-pub type Line = u64;
+pub type ConnectionId = u64;
 
 /// What the host sends.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Out {
+pub enum Output {
     /// A message to a member.
-    Tell(Line, Tell),
+    Send(ConnectionId, Tell),
     /// Closes a member's connection, with a close code.
-    Close(Line, u16),
+    Close(ConnectionId, u16),
 }
 
 struct HostedRoom {
     room: Room<Content>,
-    guests: Vec<(Line, Person)>,
+    members: Vec<(ConnectionId, Person)>,
 }
 
 /// All rooms that have members.
 pub struct Host<S> {
-    shelf: S,
-    halls: BTreeMap<RoomName, HostedRoom>,
+    storage: S,
+    rooms: BTreeMap<RoomName, HostedRoom>,
     last: Option<Last>,
 }
 
 impl<S: RoomStorage> Host<S> {
     /// A host whose rooms are empty.
-    pub fn new(shelf: S) -> Host<S> {
-        Host { shelf, halls: BTreeMap::new(), last: None }
+    pub fn new(storage: S) -> Host<S> {
+        Host { storage, rooms: BTreeMap::new(), last: None }
     }
 
     /// Handles a request. `now_ms` is the machine's clock.
-    pub fn ask(&mut self, line: Line, ask: Ask, now_ms: i64) -> Vec<Out> {
-        let mut outs = Vec::new();
-        match ask {
-            Ask::Join(join) => self.join(line, join, &mut outs),
-            Ask::Leave { room } => self.leave(line, &room, &mut outs),
+    pub fn handle(&mut self, connection: ConnectionId, request: Ask, now_ms: i64) -> Vec<Output> {
+        let mut outputs = Vec::new();
+        match request {
+            Ask::Join(join) => self.join(connection, join, &mut outputs),
+            Ask::Leave { room } => self.leave(connection, &room, &mut outputs),
             Ask::Say { room, mine, since, text } => {
-                let Some((_, last, Person { who, name })) = self.guest(line, &room) else {
-                    return vec![not_joined(line, room, Some(mine))];
+                let Some((_, last, Person { who, name })) = self.member(connection, &room) else {
+                    return vec![not_joined(connection, room, Some(mine))];
                 };
-                let say = Submission { who: who.get(), mine, since, said: Content { name, text } };
+                let submission =
+                    Submission { who: who.get(), mine, since, said: Content { name, text } };
                 match next_id(last, now_ms) {
-                    Some(id) => self.store(line, room, say, id, &mut outs),
-                    None => outs.push(full(line, room, Some(mine), "the clock has gone back")),
+                    Some(id) => self.store(connection, room, submission, id, &mut outputs),
+                    None => {
+                        outputs.push(full(connection, room, Some(mine), "the clock has gone back"))
+                    }
                 }
             }
             Ask::Typing { room } => {
-                if let Some((hall, _, Person { who, .. })) = self.guest(line, &room) {
-                    hall.tell_others(line, &Tell::Typing { room, who }, &mut outs);
+                if let Some((hosted, _, Person { who, .. })) = self.member(connection, &room) {
+                    hosted.broadcast_to_others(
+                        connection,
+                        &Tell::Typing { room, who },
+                        &mut outputs,
+                    );
                 }
             }
-            Ask::Past { room, before, most } => match self.guest(line, &room) {
-                Some((hall, ..)) => outs.push(Out::Tell(line, hall.past(room, before, most))),
-                None => outs.push(not_joined(line, room, None)),
+            Ask::Past { room, before, most } => match self.member(connection, &room) {
+                Some((hosted, ..)) => {
+                    outputs.push(Output::Send(connection, hosted.past(room, before, most)))
+                }
+                None => outputs.push(not_joined(connection, room, None)),
             },
         }
-        outs
+        outputs
     }
 
     /// A connection is lost, so its member leaves all rooms.
-    pub fn gone(&mut self, line: Line) -> Vec<Out> {
-        let mut outs = Vec::new();
-        let rooms: Vec<RoomName> = self.halls.keys().cloned().collect();
-        rooms.iter().for_each(|room| self.leave(line, room, &mut outs));
-        outs
+    pub fn on_disconnect(&mut self, connection: ConnectionId) -> Vec<Output> {
+        let mut outputs = Vec::new();
+        let rooms: Vec<RoomName> = self.rooms.keys().cloned().collect();
+        rooms.iter().for_each(|room| self.leave(connection, room, &mut outputs));
+        outputs
     }
 
     /// The room that a member has joined, the last id that was generated, and the member's identity in that room.
-    fn guest(
+    fn member(
         &mut self,
-        line: Line,
+        connection: ConnectionId,
         room: &RoomName,
     ) -> Option<(&mut HostedRoom, &mut Option<Last>, Person)> {
-        let hall = self.halls.get_mut(room)?;
-        let person = hall.guests.iter().find(|(guest, _)| *guest == line)?.1.clone();
-        Some((hall, &mut self.last, person))
+        let hosted = self.rooms.get_mut(room)?;
+        let person = hosted.members.iter().find(|(member, _)| *member == connection)?.1.clone();
+        Some((hosted, &mut self.last, person))
     }
 
-    fn join(&mut self, line: Line, join: Join, outs: &mut Vec<Out>) {
+    fn join(&mut self, connection: ConnectionId, join: Join, outputs: &mut Vec<Output>) {
         let Join { v, room, name, key, after } = join;
         if v != VERSION {
             let text = format!(
@@ -119,49 +128,52 @@ impl<S: RoomStorage> Host<S> {
                  tabs."
             );
             let (room, why) = (Some(room), Refusal::Version);
-            return outs.push(Out::Tell(line, Tell::Refused { room, mine: None, why, text }));
+            return outputs
+                .push(Output::Send(connection, Tell::Refused { room, mine: None, why, text }));
         }
-        if !self.halls.contains_key(&room) {
-            if self.halls.len() >= HALLS_MOST {
-                return outs.push(full(
-                    line,
+        if !self.rooms.contains_key(&room) {
+            if self.rooms.len() >= ROOMS_MAX {
+                return outputs.push(full(
+                    connection,
                     room,
                     None,
                     "the tabs cannot keep more rooms at once",
                 ));
             }
-            let kept = self.shelf.load(&room).and_then(|text| read(&text));
-            let hall = HostedRoom {
-                room: kept.unwrap_or_else(|| Room::new(HOLD, Position::START)),
-                guests: Vec::new(),
+            let saved = self.storage.load(&room).and_then(|text| read(&text));
+            let hosted = HostedRoom {
+                room: saved.unwrap_or_else(|| Room::new(RETENTION, Position::START)),
+                members: Vec::new(),
             };
-            self.halls.insert(room.clone(), hall);
+            self.rooms.insert(room.clone(), hosted);
         }
-        let Some(hall) = self.halls.get_mut(&room) else { return };
-        let person = Person { who: who(&key), name };
+        let Some(hosted) = self.rooms.get_mut(&room) else { return };
+        let person = Person { who: public_id(&key), name };
         // A client that joins again with the same key is the same member. Its earlier connection is closed.
-        let earlier = hall.guests.iter().position(|(_, guest)| guest.who == person.who);
-        if let Some((before, _)) = earlier.map(|nth| hall.guests.remove(nth))
-            && before != line
+        let earlier = hosted.members.iter().position(|(_, member)| member.who == person.who);
+        if let Some((before, _)) = earlier.map(|nth| hosted.members.remove(nth))
+            && before != connection
         {
-            outs.push(Out::Close(before, close::REPLACED));
+            outputs.push(Output::Close(before, close::REPLACED));
         }
-        if hall.guests.len() >= GUESTS_MOST {
-            return outs.push(full(line, room, None, "the room is full"));
+        if hosted.members.len() >= MEMBERS_MAX {
+            return outputs.push(full(connection, room, None, "the room is full"));
         }
-        hall.guests.push((line, person.clone()));
-        let welcome = hall.welcome(room.clone(), person.who, after);
-        outs.push(Out::Tell(line, Tell::Welcome(welcome)));
-        hall.tell_others(line, &Tell::Came { room, person }, outs);
+        hosted.members.push((connection, person.clone()));
+        let welcome = hosted.welcome(room.clone(), person.who, after);
+        outputs.push(Output::Send(connection, Tell::Welcome(welcome)));
+        hosted.broadcast_to_others(connection, &Tell::Came { room, person }, outputs);
     }
 
-    fn leave(&mut self, line: Line, room: &RoomName, outs: &mut Vec<Out>) {
-        let Some(hall) = self.halls.get_mut(room) else { return };
-        let Some(nth) = hall.guests.iter().position(|(guest, _)| *guest == line) else { return };
-        let (_, Person { who, .. }) = hall.guests.remove(nth);
-        hall.tell_others(line, &Tell::Left { room: room.clone(), who }, outs);
-        if hall.guests.is_empty() {
-            self.halls.remove(room);
+    fn leave(&mut self, connection: ConnectionId, room: &RoomName, outputs: &mut Vec<Output>) {
+        let Some(hosted) = self.rooms.get_mut(room) else { return };
+        let Some(nth) = hosted.members.iter().position(|(member, _)| *member == connection) else {
+            return;
+        };
+        let (_, Person { who, .. }) = hosted.members.remove(nth);
+        hosted.broadcast_to_others(connection, &Tell::Left { room: room.clone(), who }, outputs);
+        if hosted.members.is_empty() {
+            self.rooms.remove(room);
         }
     }
 
@@ -169,49 +181,57 @@ impl<S: RoomStorage> Host<S> {
     /// be stored was not taken either: its author sends it again.
     fn store(
         &mut self,
-        line: Line,
+        connection: ConnectionId,
         room: RoomName,
-        say: Submission<Content>,
+        submission: Submission<Content>,
         id: Id,
-        outs: &mut Vec<Out>,
+        outputs: &mut Vec<Output>,
     ) {
-        let Some(hall) = self.halls.get_mut(&room) else { return };
-        let mine = say.mine;
-        let mut next = hall.room.clone();
-        let at = match next.take(say, id) {
+        let Some(hosted) = self.rooms.get_mut(&room) else { return };
+        let mine = submission.mine;
+        let mut next = hosted.room.clone();
+        let at = match next.take(submission, id) {
             SubmitOutcome::Stored(at) => at,
             SubmitOutcome::Unknown => {
                 let text = "The room cannot tell whether this message is stored already.";
                 let (room, text, why) = (Some(room), text.to_owned(), Refusal::Unknown);
                 let refused = Tell::Refused { room, mine: Some(mine), why, text };
-                return outs.push(Out::Tell(line, refused));
+                return outputs.push(Output::Send(connection, refused));
             }
             SubmitOutcome::Waits => {
                 let Some(entry) = next.settle() else { return };
                 let (at, said) = (entry.at, vec![Said::from(entry)]);
-                if !write(&next).is_some_and(|text| self.shelf.save(&room, &text)) {
+                if !write(&next).is_some_and(|text| self.storage.save(&room, &text)) {
                     let why = "this browser has no storage left for this site";
-                    return outs.push(full(line, room, Some(mine), why));
+                    return outputs.push(full(connection, room, Some(mine), why));
                 }
-                hall.room = next;
-                let told = Tell::Said { room: room.clone(), said };
-                let all = hall.guests.iter().map(|(guest, _)| Out::Tell(*guest, told.clone()));
-                outs.extend(all);
+                hosted.room = next;
+                let broadcast = Tell::Said { room: room.clone(), said };
+                let all = hosted
+                    .members
+                    .iter()
+                    .map(|(member, _)| Output::Send(*member, broadcast.clone()));
+                outputs.extend(all);
                 at
             }
         };
-        outs.push(Out::Tell(line, Tell::Stored { room, mine, at }));
+        outputs.push(Output::Send(connection, Tell::Stored { room, mine, at }));
     }
 }
 
 impl HostedRoom {
-    fn tell_others(&self, line: Line, tell: &Tell, outs: &mut Vec<Out>) {
-        let others = self.guests.iter().filter(|(guest, _)| *guest != line);
-        outs.extend(others.map(|(guest, _)| Out::Tell(*guest, tell.clone())));
+    fn broadcast_to_others(
+        &self,
+        connection: ConnectionId,
+        message: &Tell,
+        outputs: &mut Vec<Output>,
+    ) {
+        let others = self.members.iter().filter(|(member, _)| *member != connection);
+        outputs.extend(others.map(|(member, _)| Output::Send(*member, message.clone())));
     }
 
     fn welcome(&self, room: RoomName, who: Id, after: Option<Position>) -> Welcome {
-        let here = self.guests.iter().map(|(_, person)| person.clone()).collect();
+        let here = self.members.iter().map(|(_, person)| person.clone()).collect();
         let (resumed, from, past) = self.room.welcome(after, LATEST);
         let past = past.map(Said::from).collect();
         Welcome { room, who, resumed, from, past, here }
@@ -226,7 +246,7 @@ impl HostedRoom {
 }
 
 /// A member's public id: a digest of its secret.
-fn who(key: &Key) -> Id {
+fn public_id(key: &Key) -> Id {
     Id::new(xxh3_64(key.as_bytes()))
 }
 
@@ -242,25 +262,25 @@ fn next_id(last: &mut Option<Last>, now_ms: i64) -> Option<Id> {
     packed.ok().map(Id::new)
 }
 
-fn not_joined(line: Line, room: RoomName, mine: Option<u64>) -> Out {
+fn not_joined(connection: ConnectionId, room: RoomName, mine: Option<u64>) -> Output {
     let (why, text) = (Refusal::NotJoined, "You are not in this room.".to_owned());
-    Out::Tell(line, Tell::Refused { room: Some(room), mine, why, text })
+    Output::Send(connection, Tell::Refused { room: Some(room), mine, why, text })
 }
 
-fn full(line: Line, room: RoomName, mine: Option<u64>, text: &str) -> Out {
+fn full(connection: ConnectionId, room: RoomName, mine: Option<u64>, text: &str) -> Output {
     let (why, text) = (Refusal::Full, text.to_owned());
-    Out::Tell(line, Tell::Refused { room: Some(room), mine, why, text })
+    Output::Send(connection, Tell::Refused { room: Some(room), mine, why, text })
 }
 
 /// A room in the format in which it is saved.
 #[derive(Serialize, Deserialize)]
-struct Kept {
+struct SavedRoom {
     floor: Position,
-    held: Vec<KeptEntry>,
+    held: Vec<SavedEntry>,
 }
 
 #[derive(Serialize, Deserialize)]
-struct KeptEntry {
+struct SavedEntry {
     at: Position,
     who: Id,
     mine: u64,
@@ -271,16 +291,16 @@ struct KeptEntry {
 fn write(room: &Room<Content>) -> Option<String> {
     let entry = |entry: &Entry<Content>| {
         let Content { name, text } = entry.said.clone();
-        KeptEntry { at: entry.at, who: Id::new(entry.who), mine: entry.mine, name, text }
+        SavedEntry { at: entry.at, who: Id::new(entry.who), mine: entry.mine, name, text }
     };
-    let kept = Kept { floor: room.floor(), held: room.held().map(entry).collect() };
-    serde_json::to_string(&kept).ok()
+    let saved = SavedRoom { floor: room.floor(), held: room.held().map(entry).collect() };
+    serde_json::to_string(&saved).ok()
 }
 
 fn read(text: &str) -> Option<Room<Content>> {
-    let Kept { floor, held } = serde_json::from_str(text).ok()?;
-    let mut room = Room::new(HOLD, floor);
-    for KeptEntry { at, who, mine, name, text } in held {
+    let SavedRoom { floor, held } = serde_json::from_str(text).ok()?;
+    let mut room = Room::new(RETENTION, floor);
+    for SavedEntry { at, who, mine, name, text } in held {
         room.learn(Entry { at, who: who.get(), mine, said: Content { name, text } });
     }
     Some(room)

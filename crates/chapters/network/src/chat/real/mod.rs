@@ -7,19 +7,19 @@
 //! received, which the model checks ([`verdict`]).
 
 mod client;
+mod conversation;
 mod draw;
 mod host;
-mod kept;
-mod line;
 mod names;
 mod panel;
 mod record;
-mod seat;
+mod room_link;
+mod storage;
 mod tabs;
-mod talk;
+mod transport;
 mod user_action;
 mod verdict;
-mod wanted;
+mod window;
 
 use lab_kit::web::real::{PanelContext, Real};
 use lab_kit::{Chunk, chunk};
@@ -32,6 +32,6 @@ pub static REAL: Chunk<Real> =
 
 const STYLE: &str = concat!(include_str!("../../socket/style.css"), include_str!("style.css"));
 
-fn panel(ground: &PanelContext) -> Html {
-    html! { <Panel ground={ground.clone()} /> }
+fn panel(context: &PanelContext) -> Html {
+    html! { <Panel context={context.clone()} /> }
 }

@@ -55,16 +55,16 @@ pub fn key() -> Key {
 
 /// Locks a key, so that no other tab acts as this member: a duplicated tab has a copy of the storage. `claimed` gets
 /// the result after at most `attempts` attempts.
-pub fn claim(key: &Key, claimed: Callback<Option<Held>>, looks: u32) {
-    look_for(["faultline chat member ", key].concat(), claimed, looks);
+pub fn claim(key: &Key, claimed: Callback<Option<Held>>, attempts: u32) {
+    try_lock(["faultline chat member ", key].concat(), claimed, attempts);
 }
 
-fn look_for(lock: String, claimed: Callback<Option<Held>>, looks: u32) {
+fn try_lock(lock: String, claimed: Callback<Option<Held>>, attempts: u32) {
     spawn_local(async move {
         let held = web_lock::hold_if_free(&lock).await;
-        if held.is_some() || looks <= 1 || !web_lock::is_there() {
+        if held.is_some() || attempts <= 1 || !web_lock::is_there() {
             return claimed.emit(held);
         }
-        Timeout::new(CLAIM_MS, move || look_for(lock, claimed, looks - 1)).forget();
+        Timeout::new(CLAIM_MS, move || try_lock(lock, claimed, attempts - 1)).forget();
     });
 }

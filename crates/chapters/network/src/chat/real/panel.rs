@@ -1,15 +1,15 @@
 //! The panel: who keeps the rooms, which members this page has, and what the model says about them.
 
-mod places;
+mod backend_picker;
 
-use super::kept;
-use super::line::Place;
 use super::names;
-use super::record::{Judged, Noted, Record};
-use super::seat::Seat;
+use super::record::{CheckResult, Record, RecordedEvent};
+use super::room_link::RoomLink;
+use super::storage;
 use super::tabs::Leader;
+use super::transport::Backend;
 use super::verdict::verdict;
-use super::wanted::Wanted;
+use super::window::ChatWindow;
 use crate::chat::bounds::{OutOfBounds, RoomName};
 use crate::chat::view::observed::{self, Observed};
 use crate::socket::address::{self, ON_THIS_MACHINE, PageOrigin};
@@ -33,7 +33,7 @@ const CHAT: &str = "ws/chat";
 /// The room that everybody comes to first.
 const LOBBY: &str = "lobby";
 /// The most chat windows on one page.
-const SEATS_MOST: u32 = 4;
+const WINDOWS_MAX: u32 = 4;
 /// How long the page waits for a companion at its own address, in milliseconds. After that, the tabs keep the rooms.
 const GRACE_MS: u32 = 800;
 /// When nothing has arrived for so long, in milliseconds, nothing is on its way any more.
@@ -44,14 +44,14 @@ const TICK_MS: u32 = 500;
 #[derive(Properties, PartialEq)]
 pub struct PanelProps {
     /// What the page gives it.
-    pub ground: PanelContext,
+    pub context: PanelContext,
 }
 
 /// Who keeps the rooms, as a user chooses it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Choice {
     /// The companion that serves the page.
-    Beside,
+    SameOrigin,
     /// The tabs of this browser.
     Tabs,
     /// Another companion.
@@ -67,9 +67,9 @@ pub enum PanelMsg {
     /// Another address is typed.
     Address(String),
     /// The user connects to the companion at that address.
-    Call,
+    Connect,
     /// A member did or received something.
-    Noted(Noted),
+    Record(RecordedEvent),
     /// The user looks at a room.
     Room(RoomName),
     /// Whether the user's room has another member.
@@ -88,29 +88,29 @@ pub enum PanelMsg {
 
 /// The panel.
 pub struct Panel {
-    home: PageOrigin,
+    origin: PageOrigin,
     choice: Option<Choice>,
     /// Whether the user has chosen.
     is_chosen: bool,
-    place: Option<Place>,
+    backend: Option<Backend>,
     address: String,
-    wrong: Option<String>,
+    invalid: Option<String>,
     room: RoomName,
     /// Why the room of the link cannot be opened.
     refusal: Option<OutOfBounds>,
-    seats: Vec<u32>,
+    windows: Vec<u32>,
     /// The window that gets the focus, because the button that had it may be gone.
     to_focus: Option<u32>,
     /// Whether the user's room has another member, on this page or elsewhere.
     has_company: bool,
     /// What each member knows of its selected room, by the slot of its window.
-    observed: [Option<(RoomName, Observed)>; SEATS_MOST as usize],
+    observed: [Option<(RoomName, Observed)>; WINDOWS_MAX as usize],
     first_name: u32,
     record: Record,
     /// When something was last recorded that is not judged yet.
-    noted_ms: Option<f64>,
-    judged: Option<Judged>,
-    _keeper: Option<Leader>,
+    recorded_ms: Option<f64>,
+    check_result: Option<CheckResult>,
+    _leader: Option<Leader>,
     _grace: Timeout,
     _tick: Interval,
 }
@@ -121,45 +121,45 @@ impl Component for Panel {
 
     fn create(ctx: &Context<Self>) -> Panel {
         let (begin, tick) = (ctx.link().clone(), ctx.link().clone());
-        let ground = &ctx.props().ground;
+        let context = &ctx.props().context;
         let mut panel = Panel {
-            home: PageOrigin::here(),
+            origin: PageOrigin::here(),
             choice: None,
             is_chosen: false,
-            place: None,
+            backend: None,
             address: [ON_THIS_MACHINE, CHAT].concat(),
-            wrong: None,
+            invalid: None,
             room: lobby(),
             refusal: None,
-            seats: vec![0],
+            windows: vec![0],
             to_focus: None,
             has_company: false,
             observed: Default::default(),
             first_name: names::first(),
             record: Record::default(),
-            noted_ms: None,
-            judged: None,
-            _keeper: None,
+            recorded_ms: None,
+            check_result: None,
+            _leader: None,
             _grace: Timeout::new(GRACE_MS, move || begin.send_message(PanelMsg::Begin)),
             _tick: Interval::new(TICK_MS, move || tick.send_message(PanelMsg::Tick)),
         };
-        panel.follow(&ground.wanted);
-        if ground.has_companion && !panel.is_chosen {
-            panel.choose(Choice::Beside);
+        panel.follow(&context.wanted);
+        if context.has_companion && !panel.is_chosen {
+            panel.choose(Choice::SameOrigin);
         }
         panel
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &PanelProps) -> bool {
-        let ground = &ctx.props().ground;
+        let context = &ctx.props().context;
         // A conversation among the tabs goes on there, even if a companion starts meanwhile.
         let is_settled =
             self.is_chosen || self.members().iter().any(|member| member.position() > 0);
-        if ground.has_companion && !old.ground.has_companion && !is_settled {
-            self.choose(Choice::Beside);
+        if context.has_companion && !old.context.has_companion && !is_settled {
+            self.choose(Choice::SameOrigin);
         }
-        if ground.wanted != old.ground.wanted {
-            self.follow(&ground.wanted);
+        if context.wanted != old.context.wanted {
+            self.follow(&context.wanted);
         }
         true
     }
@@ -170,28 +170,28 @@ impl Component for Panel {
             PanelMsg::Begin => self.choose(Choice::Tabs),
             PanelMsg::Choose(nth) => {
                 self.is_chosen = true;
-                if let Some((choice, _)) = self.choices(&ctx.props().ground).get(nth) {
+                if let Some((choice, _)) = self.choices(&ctx.props().context).get(nth) {
                     self.choose(*choice);
                 }
             }
-            PanelMsg::Address(address) => (self.address, self.wrong) = (address, None),
-            PanelMsg::Call => match address::read(&self.address, self.home.is_secure) {
+            PanelMsg::Address(address) => (self.address, self.invalid) = (address, None),
+            PanelMsg::Connect => match address::read(&self.address, self.origin.is_secure) {
                 Ok(address) => {
-                    let place = Place::Server(address.to_owned().into());
-                    self.sit(place);
+                    let backend = Backend::Server(address.to_owned().into());
+                    self.use_backend(backend);
                 }
-                Err(why) => self.wrong = Some(why.to_string()),
+                Err(why) => self.invalid = Some(why.to_string()),
             },
-            PanelMsg::Noted(noted) => {
-                if self.record.note(noted) {
-                    self.noted_ms = Some(now_ms());
+            PanelMsg::Record(event) => {
+                if self.record.push(event) {
+                    self.recorded_ms = Some(now_ms());
                 }
                 return false;
             }
             PanelMsg::Room(room) => {
-                self.judged = self.record.judge(&room);
+                self.check_result = self.record.judge(&room);
                 (self.room, self.refusal) = (room, None);
-                ctx.props().ground.on_want.emit(self.wanted().write().into());
+                ctx.props().context.on_want.emit(self.room_link().write().into());
             }
             PanelMsg::Company(has_company) => self.has_company = has_company,
             PanelMsg::Observed(observed) => {
@@ -200,7 +200,7 @@ impl Component for Panel {
             }
             PanelMsg::Add => self.add(),
             PanelMsg::Remove(slot) => {
-                self.seats.retain(|other| *other != slot);
+                self.windows.retain(|other| *other != slot);
                 self.to_focus = Some(0);
             }
             PanelMsg::Save => {
@@ -223,38 +223,40 @@ impl Component for Panel {
                 .child(tag!(div, class: "row").child(leave.text("Open the lobby")))
                 .into();
         }
-        let ground = &ctx.props().ground;
-        let seats = self
-            .place
-            .iter()
-            .flat_map(|place| self.seats.iter().map(|slot| self.seat(ctx, place.clone(), *slot)));
-        let is_alone = self.seats.len() == 1 && !self.has_company;
-        let invitation = self.place.as_ref().filter(|_| is_alone).map(|_| self.invitation(ctx));
-        let more = (self.place.is_some() && !is_alone && self.seats.len() < SEATS_MOST as usize)
-            .then(|| {
-                tag!(button, type: "button", class: "small")
-                    .clicked(link.callback(|_| PanelMsg::Add))
-                    .text("Add a person")
-            });
+        let context = &ctx.props().context;
+        let windows = self.backend.iter().flat_map(|backend| {
+            self.windows.iter().map(|slot| self.window(ctx, backend.clone(), *slot))
+        });
+        let is_alone = self.windows.len() == 1 && !self.has_company;
+        let invitation = self.backend.as_ref().filter(|_| is_alone).map(|_| self.invitation(ctx));
+        let more =
+            (self.backend.is_some() && !is_alone && self.windows.len() < WINDOWS_MAX as usize)
+                .then(|| {
+                    tag!(button, type: "button", class: "small")
+                        .clicked(link.callback(|_| PanelMsg::Add))
+                        .text("Add a person")
+                });
         let on_save = link.callback(|_| PanelMsg::Save);
         let waits = self.choice.is_none().then(|| {
             tag!(p, class: "soft", role: "status")
                 .text("◷ Looking for a server at this page’s address.")
         });
-        let class = if ground.width >= 700 { "chat-seats" } else { "chat-seats narrow" };
+        let class = if context.width >= 700 { "chat-seats" } else { "chat-seats narrow" };
         let members = self.members();
-        let server = if self.place == Some(Place::Tabs) { "One of the tabs" } else { "Server" };
+        let server = if self.backend == Some(Backend::Tabs) { "One of the tabs" } else { "Server" };
         let picture = tag!(div, class: "chat-tiers")
-            .child(tag!(div, class: class).children(seats).maybe(invitation))
-            .child(noted(observed::draw(&members, server, ground.width).into(), NOTE));
+            .child(tag!(div, class: class).children(windows).maybe(invitation))
+            .child(noted(observed::draw(&members, server, context.width).into(), NOTE));
         let controls = tag!(div)
             .child(tag!(div, class: "row").maybe(more).child(self.copy_link()))
             .child(tag!(div).maybe(waits))
-            .child(tag!(div, class: "chat-place").maybe(self.choice.map(|_| self.places(ctx))))
+            .child(
+                tag!(div, class: "chat-place").maybe(self.choice.map(|_| self.backend_picker(ctx))),
+            )
             .child(tag!(p, class: "soft chat-about").text(INTRODUCTION));
         tag!(div, class: "chat-real")
-            .child(screen(self.whereabouts(), tag!(p).text(answer(&members)), picture, controls))
-            .child(verdict(self.judged.as_ref(), &self.record, on_save))
+            .child(screen(self.description(), tag!(p).text(answer(&members)), picture, controls))
+            .child(verdict(self.check_result.as_ref(), &self.record, on_save))
             .into()
     }
 
@@ -270,24 +272,24 @@ impl Component for Panel {
 impl Panel {
     /// The members of this page that look at the user's room.
     fn members(&self) -> Vec<&Observed> {
-        let seated = self.seats.iter().filter(|_| self.place.is_some());
-        let known = seated.filter_map(|slot| self.observed[*slot as usize].as_ref());
+        let open = self.windows.iter().filter(|_| self.backend.is_some());
+        let known = open.filter_map(|slot| self.observed[*slot as usize].as_ref());
         known.filter(|(room, _)| *room == self.room).map(|(_, member)| member).collect()
     }
 
     /// A sentence that says where this chat runs.
-    fn whereabouts(&self) -> &'static str {
-        match self.place {
-            Some(Place::Server(_)) => "A real chat: each person has a WebSocket to the server.",
-            Some(Place::Tabs) => "A real chat between this browser’s tabs, without a server.",
+    fn description(&self) -> &'static str {
+        match self.backend {
+            Some(Backend::Server(_)) => "A real chat: each person has a WebSocket to the server.",
+            Some(Backend::Tabs) => "A real chat between this browser’s tabs, without a server.",
             None => "A real chat.",
         }
     }
 
     /// The choices of who keeps the rooms.
-    fn choices(&self, ground: &PanelContext) -> Vec<(Choice, String)> {
-        let beside = ["the server at ", address::server(&self.home.beside)].concat();
-        let beside = ground.has_companion.then_some((Choice::Beside, beside));
+    fn choices(&self, context: &PanelContext) -> Vec<(Choice, String)> {
+        let beside = ["the server at ", address::server(&self.origin.beside)].concat();
+        let beside = context.has_companion.then_some((Choice::SameOrigin, beside));
         let tabs = (Choice::Tabs, "the tabs of this browser".to_owned());
         let elsewhere = (Choice::Elsewhere, "another server".to_owned());
         beside.into_iter().chain([tabs, elsewhere]).collect()
@@ -295,91 +297,94 @@ impl Panel {
 
     /// Follows a link. The page connects to another companion only when the user confirms it.
     fn follow(&mut self, wanted: &str) {
-        let read = Wanted::read(wanted);
+        let read = RoomLink::read(wanted);
         self.refusal = read.as_ref().err().copied().filter(|_| !wanted.is_empty());
         let Ok(wanted) = read else { return };
         if let Some(server) = wanted.server.clone()
-            && self.wanted().server != wanted.server
+            && self.room_link().server != wanted.server
         {
-            (self.address, self.wrong, self.is_chosen) = (server, None, true);
+            (self.address, self.invalid, self.is_chosen) = (server, None, true);
             self.choose(Choice::Elsewhere);
         }
         self.room = wanted.room;
     }
 
     /// The link to the current room.
-    fn wanted(&self) -> Wanted {
-        let server = match (self.choice, &self.place) {
-            (Some(Choice::Elsewhere), Some(Place::Server(address))) => Some(address.to_string()),
+    fn room_link(&self) -> RoomLink {
+        let server = match (self.choice, &self.backend) {
+            (Some(Choice::Elsewhere), Some(Backend::Server(address))) => Some(address.to_string()),
             _ => None,
         };
-        Wanted { room: self.room.clone(), server }
+        RoomLink { room: self.room.clone(), server }
     }
 
     fn choose(&mut self, choice: Choice) {
         self.choice = Some(choice);
         match choice {
-            Choice::Beside => self.sit(Place::Server([&self.home.beside, CHAT].concat().into())),
-            Choice::Tabs => self.sit(Place::Tabs),
+            Choice::SameOrigin => {
+                self.use_backend(Backend::Server([&self.origin.beside, CHAT].concat().into()))
+            }
+            Choice::Tabs => self.use_backend(Backend::Tabs),
             // The page connects only when the user confirms it, because the browser may ask for a permission first.
-            Choice::Elsewhere => (self.place, self._keeper) = (None, None),
+            Choice::Elsewhere => (self.backend, self._leader) = (None, None),
         }
     }
 
     /// Switches to a backend, and restores the windows that were saved for it.
-    fn sit(&mut self, place: Place) {
-        if self.place.as_ref() == Some(&place) {
+    fn use_backend(&mut self, backend: Backend) {
+        if self.backend.as_ref() == Some(&backend) {
             return;
         }
-        self._keeper = (place == Place::Tabs).then(Leader::queue);
-        let others = (1..SEATS_MOST).filter(|slot| kept::load(*slot, &place).is_some());
-        self.seats = std::iter::once(0).chain(others).collect();
-        (self.record, self.judged, self.noted_ms) = (Record::default(), None, None);
-        self.place = Some(place);
+        self._leader = (backend == Backend::Tabs).then(Leader::queue);
+        let others = (1..WINDOWS_MAX).filter(|slot| storage::load(*slot, &backend).is_some());
+        self.windows = std::iter::once(0).chain(others).collect();
+        (self.record, self.check_result, self.recorded_ms) = (Record::default(), None, None);
+        self.backend = Some(backend);
     }
 
     fn add(&mut self) {
-        let free = (1..SEATS_MOST).find(|slot| !self.seats.contains(slot));
-        self.seats.extend(free);
-        self.seats.sort_unstable();
+        let free = (1..WINDOWS_MAX).find(|slot| !self.windows.contains(slot));
+        self.windows.extend(free);
+        self.windows.sort_unstable();
         self.to_focus = free;
     }
 
     /// Judges what was recorded, once the room has been quiet. Returns whether there is anything
     /// new.
     fn judge(&mut self) -> bool {
-        let is_quiet = self.noted_ms.is_some_and(|noted| now_ms() - noted >= QUIET_MS);
+        let is_quiet = self.recorded_ms.is_some_and(|event| now_ms() - event >= QUIET_MS);
         if is_quiet {
-            self.noted_ms = None;
+            self.recorded_ms = None;
             self.record.rested();
-            self.judged = self.record.judge(&self.room);
+            self.check_result = self.record.judge(&self.room);
         }
         is_quiet
     }
 
-    fn seat(&self, ctx: &Context<Self>, place: Place, slot: u32) -> Html {
+    fn window(&self, ctx: &Context<Self>, backend: Backend, slot: u32) -> Html {
         let link = ctx.link();
-        let on_note = link.callback(PanelMsg::Noted);
+        let on_record = link.callback(PanelMsg::Record);
         let on_room = if slot == 0 { link.callback(PanelMsg::Room) } else { Callback::noop() };
         let on_company =
             if slot == 0 { link.callback(PanelMsg::Company) } else { Callback::noop() };
         let on_observed = link.callback(PanelMsg::Observed);
         let on_remove = (slot > 0).then(|| link.callback(move |()| PanelMsg::Remove(slot)));
-        let key = match &place {
-            Place::Server(address) => [&slot.to_string(), " ", address].concat(),
-            Place::Tabs => slot.to_string(),
+        let key = match &backend {
+            Backend::Server(address) => [&slot.to_string(), " ", address].concat(),
+            Backend::Tabs => slot.to_string(),
         };
         let (name, room) = (names::name(self.first_name + slot), self.room.clone());
-        let is_shown = ctx.props().ground.is_shown;
+        let is_shown = ctx.props().context.is_shown;
         html! {
-            <Seat {key} {slot} {place} {name} {room} {is_shown} {on_note} {on_room} {on_company} {on_observed} {on_remove} />
+            <ChatWindow {key} {slot} {backend} {name} {room} {is_shown}
+                {on_record} {on_room} {on_company} {on_observed} {on_remove} />
         }
     }
 
     /// What one person alone can do, and how others join.
     fn invitation(&self, ctx: &Context<Self>) -> Tag {
-        let who = match &self.place {
-            Some(Place::Tabs) => {
+        let who = match &self.backend {
+            Some(Backend::Tabs) => {
                 "Or open this page in another tab of this browser. The tabs find each other by \
                  themselves."
             }
@@ -400,7 +405,7 @@ impl Panel {
 
     /// Copies an address that opens this panel with this room.
     fn copy_link(&self) -> Html {
-        let text = [&self.home.page, "#/lab/chat?real=", &self.wanted().write()].concat();
+        let text = [&self.origin.page, "#/lab/chat?real=", &self.room_link().write()].concat();
         html! { <CopyButton {text} label="Copy the link to this room" /> }
     }
 }

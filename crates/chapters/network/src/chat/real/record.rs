@@ -3,38 +3,38 @@
 use super::client::room_of;
 use crate::chat::bounds::{Key, Name, RoomName};
 use crate::chat::journal::{Journal, Line};
-use crate::chat::judge::{Sentence, judge};
+use crate::chat::judge::{Report, judge};
 use crate::chat::protocol::{Ask, Join, Tell};
 use crate::chat::replay;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Something that a member of this page did or received.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Noted {
+pub struct RecordedEvent {
     /// Which member: a person with another key is another member.
     pub key: Key,
     /// Its name at that time.
     pub name: Name,
     /// What happened.
-    pub what: What,
+    pub activity: Activity,
 }
 
 /// What a member did or received.
 #[derive(Clone, Debug, PartialEq)]
-pub enum What {
+pub enum Activity {
     /// It sent this.
-    Asked(Ask),
+    Sent(Ask),
     /// It received this.
-    Told(Tell),
+    Received(Tell),
     /// Its connection is lost.
     Lost,
 }
 
 /// The verdict of the model on the journal of a room.
 #[derive(Clone, Debug)]
-pub struct Judged {
+pub struct CheckResult {
     /// The verdict.
-    pub sentence: Sentence,
+    pub report: Report,
     /// The address of a run that repeats it; `None` where nobody did anything.
     pub replay: Option<String>,
 }
@@ -50,33 +50,33 @@ pub struct Record {
 
 impl Record {
     /// Records something. Returns whether any journal has got longer.
-    pub fn note(&mut self, noted: Noted) -> bool {
-        let Some(member) = self.member(noted.key, noted.name) else { return false };
-        match noted.what {
+    pub fn push(&mut self, event: RecordedEvent) -> bool {
+        let Some(member) = self.member(event.key, event.name) else { return false };
+        match event.activity {
             // A member that joins again receives nothing more from its previous join.
-            What::Asked(Ask::Leave { room } | Ask::Join(Join { room, .. })) => {
+            Activity::Sent(Ask::Leave { room } | Ask::Join(Join { room, .. })) => {
                 self.left(member, &room)
             }
-            What::Asked(ask) => match &ask {
+            Activity::Sent(request) => match &request {
                 Ask::Say { room, .. } if self.inside.contains(&(member, room.clone())) => {
-                    self.journal(room).asked(member, &ask);
+                    self.journal(room).asked(member, &request);
                     true
                 }
                 _ => false,
             },
-            What::Told(tell) => {
-                let Some(room) = room_of(&tell).cloned() else { return false };
-                if let Tell::Welcome(_) = tell {
+            Activity::Received(message) => {
+                let Some(room) = room_of(&message).cloned() else { return false };
+                if let Tell::Welcome(_) = message {
                     self.inside.insert((member, room.clone()));
                 }
                 // What was on its way when the member left reached nobody.
                 let is_inside = self.inside.contains(&(member, room.clone()));
                 if is_inside {
-                    self.journal(&room).told(member, &tell);
+                    self.journal(&room).told(member, &message);
                 }
                 is_inside
             }
-            What::Lost => {
+            Activity::Lost => {
                 let rooms: Vec<RoomName> = self.journals.keys().cloned().collect();
                 rooms.iter().filter(|room| self.left(member, room)).count() > 0
             }
@@ -93,9 +93,9 @@ impl Record {
     }
 
     /// The verdict on a room; `None` where nobody of this page has been in it.
-    pub fn judge(&self, room: &RoomName) -> Option<Judged> {
+    pub fn judge(&self, room: &RoomName) -> Option<CheckResult> {
         let journal = self.journals.get(room)?;
-        Some(Judged { sentence: judge(journal), replay: replay::address(journal) })
+        Some(CheckResult { report: judge(journal), replay: replay::address(journal) })
     }
 
     /// The journal of a room as a text.

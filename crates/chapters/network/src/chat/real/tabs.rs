@@ -4,8 +4,8 @@
 //! When the holder is gone, however it ended, another tab gets the lock. Each connection holds a lock, too: when the
 //! host gets that one, the member is gone. So no close handshake is needed.
 
-use super::host::{self, Host, Out, RoomStorage};
-use super::line::Event;
+use super::host::{self, Host, Output, RoomStorage};
+use super::transport::Event;
 use crate::chat::bounds::RoomName;
 use crate::chat::protocol::{Ask, Tell};
 use crate::socket::CloseReason;
@@ -24,48 +24,64 @@ use yew::Callback;
 const CHANNEL: &str = "faultline chat 1";
 const HOST_LOCK: &str = "faultline chat host";
 /// The prefix of a room's key in the storage.
-const SHELF: &str = "faultline.chat.room.";
+const KEY_PREFIX: &str = "faultline.chat.room.";
 /// So many rooms are kept; the one with the oldest latest message is forgotten first.
 const ROOMS_MOST: usize = 32;
 
 /// The messages between the tabs.
 #[derive(Debug, Serialize, Deserialize)]
-enum Note {
+enum TabMessage {
     /// A tab looks for the host.
-    Look,
+    #[serde(rename = "Look")]
+    FindHost,
     /// The host answers.
-    Here { host: u64 },
+    #[serde(rename = "Here")]
+    HostFound { host: u64 },
     /// A member sends a request.
-    Ask { line: u64, ask: Ask },
+    Ask {
+        #[serde(rename = "line")]
+        connection: u64,
+        #[serde(rename = "ask")]
+        request: Ask,
+    },
     /// The host sends something to a member.
-    Tell { line: u64, tell: Tell },
+    Tell {
+        #[serde(rename = "line")]
+        connection: u64,
+        #[serde(rename = "tell")]
+        message: Tell,
+    },
     /// The host closes a member's connection.
-    Close { line: u64, code: u16 },
+    Close {
+        #[serde(rename = "line")]
+        connection: u64,
+        code: u16,
+    },
 }
 
 /// A channel that receives messages until it is dropped.
 struct Channel {
     channel: BroadcastChannel,
-    _hear: EventListener,
+    _listener: EventListener,
 }
 
 impl Channel {
-    fn open(hear: impl Fn(Note) + 'static) -> Result<Channel, String> {
+    fn open(on_message: impl Fn(TabMessage) + 'static) -> Result<Channel, String> {
         let no_channel =
             |_| "this browser has no BroadcastChannel, which connects its tabs".to_owned();
         let channel = BroadcastChannel::new(CHANNEL).map_err(no_channel)?;
         let listener = EventListener::new(&channel, "message", move |event| {
             let data = event.unchecked_ref::<MessageEvent>().data().as_string();
             // A tab of another release may send what this one does not know.
-            if let Some(note) = data.and_then(|text| serde_json::from_str(&text).ok()) {
-                hear(note);
+            if let Some(message) = data.and_then(|text| serde_json::from_str(&text).ok()) {
+                on_message(message);
             }
         });
-        Ok(Channel { channel, _hear: listener })
+        Ok(Channel { channel, _listener: listener })
     }
 
-    fn post(&self, note: &Note) {
-        if let Ok(text) = serde_json::to_string(note) {
+    fn post(&self, message: &TabMessage) {
+        if let Ok(text) = serde_json::to_string(message) {
             let _ = self.channel.post_message(&JsValue::from_str(&text));
         }
     }
@@ -78,19 +94,19 @@ impl Drop for Channel {
 }
 
 /// A member's connection to the tab that keeps the rooms.
-pub struct TabLine {
+pub struct TabConnection {
     number: u64,
     channel: Rc<Channel>,
     /// As long as it is held, the member is there.
     _lock: Rc<Cell<Option<Held>>>,
 }
 
-impl TabLine {
+impl TabConnection {
     /// Looks for the tab that keeps the rooms; `on` is called when it is found.
     ///
     /// # Errors
     /// What the browser lacks.
-    pub fn open(on: Callback<Event>) -> Result<TabLine, String> {
+    pub fn open(on: Callback<Event>) -> Result<TabConnection, String> {
         if !web_lock::is_there() {
             return Err(
                 "this page has no Web Locks, which the tabs need to agree on one that keeps the \
@@ -99,41 +115,45 @@ impl TabLine {
             );
         }
         let (number, host) = (random_id(), Cell::new(None));
-        let channel = Rc::new(Channel::open(move |note| {
-            let event = match note {
-                Note::Here { host: new } => match host.replace(Some(new)) {
+        let channel = Rc::new(Channel::open(move |message| {
+            let event = match message {
+                TabMessage::HostFound { host: new } => match host.replace(Some(new)) {
                     None => Event::Open,
                     Some(before) if before == new => return,
-                    Some(_) => Event::Closed(farewell(1012)),
+                    Some(_) => Event::Closed(close_reason(1012)),
                 },
-                Note::Tell { line, tell } if line == number => Event::Tell(tell),
-                Note::Close { line, code } if line == number => Event::Closed(farewell(code)),
+                TabMessage::Tell { connection, message } if connection == number => {
+                    Event::Message(message)
+                }
+                TabMessage::Close { connection, code } if connection == number => {
+                    Event::Closed(close_reason(code))
+                }
                 _ => return,
             };
             on.emit(event);
         })?);
         let lock = Rc::new(Cell::new(None));
-        let (held, looks) = (Rc::downgrade(&lock), Rc::downgrade(&channel));
+        let (held, weak_channel) = (Rc::downgrade(&lock), Rc::downgrade(&channel));
         spawn_local(async move {
             // The host must not find the lock free while the member is only about to take it.
             let taken = web_lock::hold(&lock_of(number)).await;
-            if let (Some(held), Some(channel)) = (held.upgrade(), looks.upgrade()) {
+            if let (Some(held), Some(channel)) = (held.upgrade(), weak_channel.upgrade()) {
                 held.set(taken);
-                channel.post(&Note::Look);
+                channel.post(&TabMessage::FindHost);
             }
         });
-        Ok(TabLine { number, channel, _lock: lock })
+        Ok(TabConnection { number, channel, _lock: lock })
     }
 
     /// Sends a request.
-    pub fn ask(&self, ask: Ask) {
-        self.channel.post(&Note::Ask { line: self.number, ask });
+    pub fn send(&self, request: Ask) {
+        self.channel.post(&TabMessage::Ask { connection: self.number, request });
     }
 }
 
 /// This tab's candidacy for keeping the rooms. It ends when the value is dropped.
 pub struct Leader {
-    _turn: Rc<RefCell<Option<Rc<Serving>>>>,
+    _turn: Rc<RefCell<Option<Rc<ActiveHost>>>>,
 }
 
 impl Leader {
@@ -144,7 +164,7 @@ impl Leader {
         spawn_local(async move {
             let Some(lock) = web_lock::hold(HOST_LOCK).await else { return };
             if let Some(turn) = waits.upgrade() {
-                *turn.borrow_mut() = Serving::begin(lock);
+                *turn.borrow_mut() = ActiveHost::begin(lock);
             }
         });
         Leader { _turn: turn }
@@ -152,7 +172,7 @@ impl Leader {
 }
 
 /// A tab that keeps the rooms.
-struct Serving {
+struct ActiveHost {
     number: u64,
     /// Its listener needs this value, so it is opened afterwards.
     channel: OnceCell<Channel>,
@@ -162,68 +182,68 @@ struct Serving {
     _lock: Held,
 }
 
-impl Serving {
-    fn begin(lock: Held) -> Option<Rc<Serving>> {
+impl ActiveHost {
+    fn begin(lock: Held) -> Option<Rc<ActiveHost>> {
         let storage = local_storage();
-        let serving = Rc::new(Serving {
+        let active = Rc::new(ActiveHost {
             number: random_id(),
             channel: OnceCell::new(),
             host: RefCell::new(Host::new(SharedStorage(storage))),
             watched: RefCell::default(),
             _lock: lock,
         });
-        let own = Rc::downgrade(&serving);
-        let hear = move |note| {
-            if let Some(serving) = own.upgrade() {
-                serving.hear(note);
+        let own = Rc::downgrade(&active);
+        let on_message = move |message| {
+            if let Some(active) = own.upgrade() {
+                active.receive(message);
             }
         };
-        serving.channel.set(Channel::open(hear).ok()?).ok()?;
-        serving.post(&Note::Here { host: serving.number });
-        Some(serving)
+        active.channel.set(Channel::open(on_message).ok()?).ok()?;
+        active.post(&TabMessage::HostFound { host: active.number });
+        Some(active)
     }
 
-    fn post(&self, note: &Note) {
+    fn post(&self, message: &TabMessage) {
         if let Some(channel) = self.channel.get() {
-            channel.post(note);
+            channel.post(message);
         }
     }
 
-    fn hear(self: &Rc<Serving>, note: Note) {
-        match note {
-            Note::Look => self.post(&Note::Here { host: self.number }),
-            Note::Ask { line, ask } => {
-                self.watch(line);
+    fn receive(self: &Rc<ActiveHost>, message: TabMessage) {
+        match message {
+            TabMessage::FindHost => self.post(&TabMessage::HostFound { host: self.number }),
+            TabMessage::Ask { connection, request } => {
+                self.watch(connection);
                 let now_ms = js_sys::Date::now() as i64;
-                let outs = self.host.borrow_mut().ask(line, ask, now_ms);
-                self.carry(outs);
+                let outputs = self.host.borrow_mut().handle(connection, request, now_ms);
+                self.deliver(outputs);
             }
-            Note::Here { .. } | Note::Tell { .. } | Note::Close { .. } => {}
+            TabMessage::HostFound { .. } | TabMessage::Tell { .. } | TabMessage::Close { .. } => {}
         }
     }
 
     /// Detects the end of a connection: its lock becomes free.
-    fn watch(self: &Rc<Serving>, line: u64) {
-        if !self.watched.borrow_mut().insert(line) {
+    fn watch(self: &Rc<ActiveHost>, connection: u64) {
+        if !self.watched.borrow_mut().insert(connection) {
             return;
         }
-        let serving = Rc::downgrade(self);
+        let active = Rc::downgrade(self);
         spawn_local(async move {
-            let freed = web_lock::hold(&lock_of(line)).await;
+            let freed = web_lock::hold(&lock_of(connection)).await;
             drop(freed);
-            if let Some(serving) = serving.upgrade() {
-                serving.watched.borrow_mut().remove(&line);
-                let outs = serving.host.borrow_mut().gone(line);
-                serving.carry(outs);
+            if let Some(active) = active.upgrade() {
+                active.watched.borrow_mut().remove(&connection);
+                let outputs = active.host.borrow_mut().on_disconnect(connection);
+                active.deliver(outputs);
             }
         });
     }
 
-    fn carry(&self, outs: Vec<Out>) {
-        for out in outs {
+    fn deliver(&self, outputs: Vec<Output>) {
+        for out in outputs {
             self.post(&match out {
-                Out::Tell(line, tell) => Note::Tell { line, tell },
-                Out::Close(line, code) => Note::Close { line, code },
+                Output::Send(connection, message) => TabMessage::Tell { connection, message },
+                Output::Close(connection, code) => TabMessage::Close { connection, code },
             });
         }
     }
@@ -234,39 +254,39 @@ struct SharedStorage(Option<Storage>);
 
 impl RoomStorage for SharedStorage {
     fn load(&self, room: &RoomName) -> Option<String> {
-        self.0.as_ref()?.get_item(&[SHELF, room].concat()).ok().flatten()
+        self.0.as_ref()?.get_item(&[KEY_PREFIX, room].concat()).ok().flatten()
     }
 
     fn save(&self, room: &RoomName, text: &str) -> bool {
         let Some(storage) = &self.0 else { return false };
-        let key = [SHELF, room].concat();
+        let key = [KEY_PREFIX, room].concat();
         if !storage.get_item(&key).is_ok_and(|kept| kept.is_some()) {
-            make_space(storage);
+            evict_room(storage);
         }
         storage.set_item(&key, text).is_ok()
     }
 }
 
 /// Forgets a room where there are too many for another.
-fn make_space(storage: &Storage) {
+fn evict_room(storage: &Storage) {
     let keys = 0..storage.length().unwrap_or(0);
     let keys = keys.filter_map(|nth| storage.key(nth).ok().flatten());
-    let rooms: Vec<String> = keys.filter(|key| key.starts_with(SHELF)).collect();
+    let rooms: Vec<String> = keys.filter(|key| key.starts_with(KEY_PREFIX)).collect();
     let latest = |room: &&String| {
         let text = storage.get_item(room).ok().flatten();
         text.and_then(|text| host::latest(&text))
     };
     if rooms.len() >= ROOMS_MOST
-        && let Some(silent) = rooms.iter().min_by_key(latest)
+        && let Some(oldest) = rooms.iter().min_by_key(latest)
     {
-        let _ = storage.remove_item(silent);
+        let _ = storage.remove_item(oldest);
     }
 }
 
-fn farewell(code: u16) -> CloseReason {
+fn close_reason(code: u16) -> CloseReason {
     CloseReason { code, reason: String::new(), is_clean: true }
 }
 
-fn lock_of(line: u64) -> String {
-    ["faultline chat line ", &line.to_string()].concat()
+fn lock_of(connection: u64) -> String {
+    ["faultline chat line ", &connection.to_string()].concat()
 }

@@ -10,27 +10,27 @@ pub enum UserAction {
     /// To be in another room too.
     Join(String),
     /// To look at a room.
-    Look(RoomName),
+    Select(RoomName),
     /// To leave the room.
     Leave,
     /// To write something.
-    Write,
+    Type,
     /// To send what is written.
-    Say,
+    Send,
     /// To send a message again that could not be sent, by its number.
-    Anew(u64),
+    Resend(u64),
     /// To discard it.
-    Drop(u64),
+    Discard(u64),
     /// To see older messages.
     Older,
     /// To remove the person.
     Remove,
     /// To disconnect.
-    Cut,
+    Disconnect,
     /// To connect now.
     Connect,
     /// To join as a new member.
-    Another,
+    NewIdentity,
 }
 
 /// What a user has typed that is not valid.

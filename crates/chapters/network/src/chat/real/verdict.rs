@@ -1,23 +1,27 @@
 //! What the model says about the real messages of this page's members.
 
-use super::record::{Judged, Record};
-use crate::chat::judge::{Sentence, Verdict, Violation};
+use super::record::{CheckResult, Record};
+use crate::chat::judge::{Report, Verdict, Violation};
 use kernel::decimal::thousands;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Callback, MouseEvent};
 
 /// Draws the verdict on a room, and what the user can do with its journal.
-pub fn verdict(judged: Option<&Judged>, record: &Record, on_save: Callback<MouseEvent>) -> Tag {
+pub fn verdict(
+    check_result: Option<&CheckResult>,
+    record: &Record,
+    on_save: Callback<MouseEvent>,
+) -> Tag {
     let section = tag!(section, class: "chat-verdict", "aria-labelledby": "chat-verdict-title")
         .child(tag!(h2, id: "chat-verdict-title").text("What the model says about this chat"));
-    let Some(Judged { sentence, replay }) = judged else {
+    let Some(CheckResult { report, replay }) = check_result else {
         return section.child(tag!(p, class: "soft").text(
             "The page records what its members send and receive, without names and texts. Whenever \
              the room has been quiet for three seconds, the model checks the recording against its properties.",
         ));
     };
-    let laws = sentence.laws.iter().map(|(law, verdict)| row(law, verdict, record));
+    let laws = report.laws.iter().map(|(law, verdict)| row(law, verdict, record));
     let save = tag!(button, type: "button").clicked(on_save).text("Save the journal");
     let replay = replay.as_ref().map(|address| {
         tag!(p)
@@ -27,7 +31,7 @@ pub fn verdict(judged: Option<&Judged>, record: &Record, on_save: Callback<Mouse
             .text(": the model repeats these actions at its own speed.")
     });
     section
-        .child(headline(sentence, record))
+        .child(headline(report, record))
         .child(tag!(ul, class: "chat-laws").children(laws))
         .maybe(replay)
         .child(
@@ -47,13 +51,14 @@ fn to_the_stage(_: MouseEvent) {
     }
 }
 
-fn headline(sentence: &Sentence, record: &Record) -> Tag {
-    let lines = thousands(&sentence.lines.to_string());
-    let (tone, words) = match &sentence.refused {
-        Some(wrong) => {
-            ("tone-lost", ["✕ The journal is not consistent: ", &say(wrong, record), "."].concat())
-        }
-        None if sentence.holds() => {
+fn headline(report: &Report, record: &Record) -> Tag {
+    let lines = thousands(&report.lines.to_string());
+    let (tone, words) = match &report.refused {
+        Some(violation) => (
+            "tone-lost",
+            ["✕ The journal is not consistent: ", &describe(violation, record), "."].concat(),
+        ),
+        None if report.holds() => {
             let words = [
                 "✓ All ",
                 &lines,
@@ -73,7 +78,7 @@ fn row(law: &'static str, verdict: &Verdict, record: &Record) -> Tag {
     let (tone, sign, why) = match verdict {
         Verdict::Holds => ("tone-ok", "✓", "held at every line".to_owned()),
         Verdict::Open(why) => ("tone-soft", "○", (*why).to_owned()),
-        Verdict::Broken(wrong) => ("tone-lost", "✕", say(wrong, record)),
+        Verdict::Broken(violation) => ("tone-lost", "✕", describe(violation, record)),
     };
     tag!(li)
         .key(law)
@@ -82,7 +87,7 @@ fn row(law: &'static str, verdict: &Verdict, record: &Record) -> Tag {
         .child(tag!(span, class: "why").text(why))
 }
 
-fn say(wrong: &Violation, record: &Record) -> String {
-    let line = thousands(&wrong.line.to_string());
-    ["at line ", &line, " ", record.name(wrong.member), " ", &wrong.why].concat()
+fn describe(violation: &Violation, record: &Record) -> String {
+    let line = thousands(&violation.line.to_string());
+    ["at line ", &line, " ", record.name(violation.member), " ", &violation.why].concat()
 }

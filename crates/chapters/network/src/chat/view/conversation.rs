@@ -5,7 +5,7 @@ use crate::chat::fact::Fact;
 use crate::chat::message::{ClientMessage, Event, ServerMessage};
 use crate::chat::model::Policy;
 use crate::chat::state::{Name, PersonId, VIEW, name};
-use crate::chat::words::word;
+use crate::chat::words::short_name;
 use kernel::{Frame, Told};
 use std::ops::RangeInclusive;
 
@@ -81,8 +81,8 @@ pub fn is_resent(frame: &Frame<'_, Chat>, name: Name) -> bool {
 pub fn numbered(frame: &Frame<'_, Chat>, name: Name, number: Option<u64>) -> String {
     let matters = frame.model.policy == Policy::AtLeastOnce || is_resent(frame, name);
     match number.filter(|_| matters) {
-        Some(number) => format!("{} #{number}", word(name)),
-        None => word(name),
+        Some(number) => format!("{} #{number}", short_name(name)),
+        None => short_name(name),
     }
 }
 

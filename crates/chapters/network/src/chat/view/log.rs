@@ -5,7 +5,7 @@ use super::layout::Layout;
 use super::{colour, text};
 use crate::chat::Chat;
 use crate::chat::state::{self, RoomNo, VIEW, name};
-use crate::chat::words::{self, word};
+use crate::chat::words::{self, short_name};
 use kernel::Frame;
 use widgets::diagram::{Colour, Fill, Rect, Size, Tile, glide, label, spotlight};
 use widgets::tag;
@@ -73,7 +73,7 @@ fn row(frame: &Frame<'_, Chat>, log: &state::Log, rect: Rect, slots: usize, is_t
         let name = name(entry);
         let tile = match is_tall {
             true => Tile::new(numbered(frame, name, Some(entry.mine))).note(text(name)),
-            false => Tile::new(format!("{seq}: {}", word(name))),
+            false => Tile::new(format!("{seq}: {}", short_name(name))),
         };
         Some((tile.colour(colour(name.0)), is_duplicate))
     };

@@ -5,7 +5,7 @@ use super::layout::Layout;
 use crate::chat::Chat;
 use crate::chat::message::{Event, ServerMessage};
 use crate::chat::state::{PersonId, name};
-use crate::chat::words::word;
+use crate::chat::words::short_name;
 use kernel::{Booked, Frame};
 use widgets::diagram::{Fill, Rect, Size, Tile, arrow};
 use widgets::tag;
@@ -25,7 +25,7 @@ pub fn message(frame: &Frame<'_, Chat>, layout: &Layout, booked: &Booked<Event>)
     let track = layout.wire(READER, *server).beside(side);
     let (start, end) = (track.at(0.88).0, track.at(canvas.pick(0.15, 0.2)).0);
     let at = start.towards(end, frame.progress(booked));
-    let tile = Tile::new(word(name)).size(canvas.pick(Size::Large, Size::Normal));
+    let tile = Tile::new(short_name(name)).size(canvas.pick(Size::Large, Size::Normal));
     let rect = Rect::around(at, canvas.pick(38.0, 28.0), canvas.pick(28.0, 22.0));
     Some(
         tag!(g)

@@ -7,7 +7,7 @@ use crate::chat::Chat;
 use crate::chat::fact::Fact;
 use crate::chat::model::{Mistake, Policy};
 use crate::chat::state::{self, Name, ServerNo};
-use crate::chat::words::{person, word};
+use crate::chat::words::{person, short_name};
 use kernel::{Frame, Model};
 use widgets::diagram::{Colour, Fill, Icon, Label, Rect, Size, Tile, arrow, icon, label};
 use widgets::tag;
@@ -81,7 +81,7 @@ pub fn note(frame: &Frame<'_, Chat>, number: ServerNo) -> (String, Colour) {
         let crash = facts.clone().find(|told| told.fact == Fact::Crashed(number));
         let mut with_it = facts.filter(|told| crash.is_some_and(|crash| crash.step == told.step));
         let lost = with_it.find_map(|told| match told.fact {
-            Fact::Lost(name) => Some([" before it stored ", &word(name)].concat()),
+            Fact::Lost(name) => Some([" before it stored ", &short_name(name)].concat()),
             _ => None,
         });
         return (["crashed", &lost.unwrap_or_default()].concat(), Colour::Lost);
@@ -92,13 +92,13 @@ pub fn note(frame: &Frame<'_, Chat>, number: ServerNo) -> (String, Colour) {
     let takes_as_new = frame.model.policy == Policy::AtLeastOnce && frame.model.servers == 1;
     let event = latest(frame).find_map(|fact| match fact {
         Fact::Recognised(at, name) if at == number => {
-            Some(([&word(name), " came with the same id"].concat(), Colour::Ok))
+            Some(([&short_name(name), " came with the same id"].concat(), Colour::Ok))
         }
         Fact::Heard { name, is_double: true, .. } if takes_as_new => {
-            Some(([&word(name), " came with a new id"].concat(), Colour::Lost))
+            Some(([&short_name(name), " came with a new id"].concat(), Colour::Lost))
         }
         Fact::Unknown(at, name) if at == number => {
-            Some((["cannot check ", &word(name), ", refuses it"].concat(), Colour::Lost))
+            Some((["cannot check ", &short_name(name), ", refuses it"].concat(), Colour::Lost))
         }
         Fact::Held(who, at) if at == number && !frame.state.person(who).is_in() => {
             Some((["is behind ", person(who), ", catches up"].concat(), Colour::Wait))

@@ -6,7 +6,7 @@ use super::{colour, text};
 use crate::chat::Chat;
 use crate::chat::model::Policy;
 use crate::chat::state::{Name, Person, PersonId};
-use crate::chat::words::{self, word};
+use crate::chat::words::{self, short_name};
 use kernel::Frame;
 use lab_kit::view::stage::draw::moved;
 use widgets::circle::Place;
@@ -106,7 +106,7 @@ impl Pane<'_> {
             drawn.push((
                 shape,
                 total,
-                format!("{} {copies}", line.name().map(word).unwrap_or_default()),
+                format!("{} {copies}", line.name().map(short_name).unwrap_or_default()),
             ));
         }
         let place = |(shape, above, key): (Tag, f64, String)| {

@@ -8,7 +8,7 @@ use crate::chat::action::Action;
 use crate::chat::fact::Fact;
 use crate::chat::message::{ClientMessage, Event, ServerMessage};
 use crate::chat::state::{Name, PersonId, name};
-use crate::chat::words::{self, word};
+use crate::chat::words::{self, short_name};
 use kernel::{Frame, Model, Place, Tone};
 use lab_kit::view::stage::{Carries, Node, Shown};
 use widgets::diagram::{Colour, Fill, Label, Rect, Size, arrow, cross, label};
@@ -162,5 +162,5 @@ fn broken(frame: &Frame<'_, Chat>, layout: &Layout, who: PersonId) -> Tag {
         .child(stub(0.45 + half, 1.0))
         .child(cross(gap, 14.0))
         .maybe(has_words.then(|| beside(6.0, cause.to_owned()).colour(Colour::Lost)))
-        .maybe(caught.map(|(name, fate)| beside(24.0, word(name) + fate).colour(colour(who))))
+        .maybe(caught.map(|(name, fate)| beside(24.0, short_name(name) + fate).colour(colour(who))))
 }

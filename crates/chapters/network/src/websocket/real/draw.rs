@@ -1,8 +1,8 @@
 //! What the panel shows.
 
-use super::panel::{CLOCK, ECHO, Field, Panel, Typed, UserAction, ready_address};
-use super::talk::{Line, Sum, Way, header};
-use super::trips::{PATIENCE_MS, SERIES, Summary, Trips};
+use super::message_log::{Direction, LoggedMessage, Sum, header};
+use super::panel::{CLOCK, ECHO, Field, Panel, Typed, UserAction, preset_address};
+use super::trips::{SERIES, Summary, TIMEOUT_MS, Trips};
 use crate::socket::address::server;
 use crate::socket::{Connection, ConnectionState, passage};
 use crate::websocket::view::observed::{self, Observed};
@@ -22,35 +22,41 @@ const INTRODUCTION: &str = "A WebSocket from this browser to a server of your ch
                             what it receives. The clock server sends first, and every second.";
 
 /// Draws the panel.
-pub fn panel(panel: &Panel, ground: &PanelContext, on: &Callback<UserAction>, now_ms: f64) -> Html {
-    let standing = panel.redial.standing();
-    let is_up = matches!(standing, ConnectionState::Up(_));
-    let is_off = matches!(standing, ConnectionState::Off);
+pub fn panel(
+    panel: &Panel,
+    context: &PanelContext,
+    on: &Callback<UserAction>,
+    now_ms: f64,
+) -> Html {
+    let state = panel.reconnector.standing();
+    let is_up = matches!(state, ConnectionState::Up(_));
+    let is_off = matches!(state, ConnectionState::Off);
     // What the user has to allow is shown before connecting, and until a connection succeeds.
-    let passage = (!is_up).then(|| passage::notice(&panel.typed.address, &panel.home)).flatten();
-    let is_alone = !ground.has_companion && is_off;
+    let passage = (!is_up).then(|| passage::notice(&panel.typed.address, &panel.origin)).flatten();
+    let is_alone = !context.has_companion && is_off;
     let controls = tag!(div)
         .child(tag!(div).maybe(is_alone.then(how_to_start)))
-        .child(address(panel, ground, on))
+        .child(address(panel, context, on))
         .child(tag!(div).maybe(passage))
-        .child(speak(panel, is_up, on))
+        .child(send_and_close_forms(panel, is_up, on))
         .child(tag!(p, class: "soft socket-about").text(INTRODUCTION));
-    let latest = panel.talk.lines.iter().map(|line| Observed {
-        sender: if line.way == Way::Out { Party::Page } else { Party::Server },
+    let latest = panel.log.lines.iter().map(|line| Observed {
+        sender: if line.direction == Direction::Out { Party::Page } else { Party::Server },
         text: &line.shown,
-        overhead: header(line.bytes, line.way),
+        overhead: header(line.bytes, line.direction),
     });
-    let lane = noted(observed::draw(latest, is_up, ground.width).into(), NOTE);
-    let picture = tag!(div).child(lane).child(below(panel, ground, now_ms));
-    let answer = story(panel, on, now_ms).child(tag!(p).text(cost(panel)));
+    let lane = noted(observed::draw(latest, is_up, context.width).into(), NOTE);
+    let picture = tag!(div).child(lane).child(below(panel, context, now_ms));
+    let answer = status(panel, on, now_ms).child(tag!(p).text(cost(panel)));
     tag!(div, class: "socket-real").child(screen(QUESTION, answer, picture, controls)).into()
 }
 
 /// What the frame of the latest message added, or how to get one.
 fn cost(panel: &Panel) -> String {
-    match (panel.talk.lines.front(), panel.redial.standing()) {
+    match (panel.log.lines.front(), panel.reconnector.standing()) {
         (Some(line), _) => {
-            let (bytes, added) = (counted(line.bytes as u64, "byte"), header(line.bytes, line.way));
+            let (bytes, added) =
+                (counted(line.bytes as u64, "byte"), header(line.bytes, line.direction));
             format!("The latest message had {bytes}, and its frame added {added}.")
         }
         (None, ConnectionState::Off) => "Press “Connect”, and send a message.".to_owned(),
@@ -76,30 +82,30 @@ fn how_to_start() -> Tag {
 }
 
 /// The address field, and the buttons for the preset addresses.
-fn address(panel: &Panel, ground: &PanelContext, on: &Callback<UserAction>) -> Tag {
+fn address(panel: &Panel, context: &PanelContext, on: &Callback<UserAction>) -> Tag {
     // While the page waits to reconnect, the user can open another connection instead.
     let is_free =
-        matches!(panel.redial.standing(), ConnectionState::Off | ConnectionState::Waits(_));
+        matches!(panel.reconnector.standing(), ConnectionState::Off | ConnectionState::Waits(_));
     let typed = &panel.typed;
     let field = entry(typed, Field::Address, "Address", &typed.address, on, UserAction::Address);
-    let ready = |label: &'static str, path: &'static str| {
-        let is_chosen = typed.address == ready_address(ground, &panel.home, path);
+    let preset = |label: &'static str, path: &'static str| {
+        let is_chosen = typed.address == preset_address(context, &panel.origin, path);
         let is_chosen = if is_chosen { "true" } else { "false" };
-        let choose = on.reform(move |_| UserAction::Ready(path));
+        let choose = on.reform(move |_| UserAction::Preset(path));
         tag!(button, type: "button", disabled: !is_free, "aria-pressed": is_chosen)
             .clicked(choose)
             .text(label)
     };
     let connect = tag!(button, class: "go", disabled: !is_free).text("Connect");
-    let connects = on.reform(|()| UserAction::Connect);
+    let on_connect = on.reform(|()| UserAction::Connect);
     tag!(form, class: "socket-address row", novalidate: true)
         .on_submit(move |event| {
             event.prevent_default();
-            connects.emit(());
+            on_connect.emit(());
         })
         .child(field)
-        .child(ready("Echo", ECHO))
-        .child(ready("Clock", CLOCK))
+        .child(preset("Echo", ECHO))
+        .child(preset("Clock", CLOCK))
         .child(connect)
 }
 
@@ -110,18 +116,18 @@ fn entry(
     label: &'static str,
     value: &str,
     on: &Callback<UserAction>,
-    wish: fn(String) -> UserAction,
+    action: fn(String) -> UserAction,
 ) -> Tag {
-    let wrong = typed.wrong.as_ref().filter(|(wrong, _)| *wrong == field);
-    let hear = on.reform(move |event: InputEvent| {
-        wish(event.target_unchecked_into::<HtmlInputElement>().value())
+    let invalid = typed.invalid.as_ref().filter(|(invalid, _)| *invalid == field);
+    let on_input = on.reform(move |event: InputEvent| {
+        action(event.target_unchecked_into::<HtmlInputElement>().value())
     });
     let input = tag!(input, type: "text", spellcheck: "false", autocomplete: "off",
-        autocapitalize: "off", "aria-invalid": wrong.map(|_| "true"),
+        autocapitalize: "off", "aria-invalid": invalid.map(|_| "true"),
         autocorrect: "off")
     .value(value.to_owned().into())
-    .typed(hear);
-    let why = wrong.map(|(_, why)| {
+    .typed(on_input);
+    let why = invalid.map(|(_, why)| {
         tag!(span, class: "error", role: "alert")
             .text(["✕ ", why.trim_end_matches('.'), "."].concat())
     });
@@ -129,21 +135,21 @@ fn entry(
 }
 
 /// The state, in a sentence.
-fn story(panel: &Panel, on: &Callback<UserAction>, now_ms: f64) -> Tag {
-    let (tone, words) = match (panel.redial.standing(), &panel.farewell) {
+fn status(panel: &Panel, on: &Callback<UserAction>, now_ms: f64) -> Tag {
+    let (tone, words) = match (panel.reconnector.standing(), &panel.close_reason) {
         (ConnectionState::Calling, _) => ("tone-wait", "◷ Connecting.".to_owned()),
         (ConnectionState::Up(since), _) => {
             let since = seconds(now_ms - since);
-            let words = ["✓ Connected to ", server(&panel.called), ", for ", &since, "."];
+            let words = ["✓ Connected to ", server(&panel.connected_to), ", for ", &since, "."];
             ("tone-ok", words.concat())
         }
         (ConnectionState::Off, None) => ("soft", "○ Not connected.".to_owned()),
-        (ConnectionState::Off, Some((farewell, _))) => {
-            ("soft", ["○ Closed. Close code: ", &farewell.words(), "."].concat())
+        (ConnectionState::Off, Some((close_reason, _))) => {
+            ("soft", ["○ Closed. Close code: ", &close_reason.words(), "."].concat())
         }
-        (ConnectionState::Waits(_), farewell) => ("tone-wait", lost(farewell.as_ref())),
+        (ConnectionState::Waits(_), close_reason) => ("tone-wait", lost(close_reason.as_ref())),
     };
-    let waits = match panel.redial.standing() {
+    let waits = match panel.reconnector.standing() {
         ConnectionState::Waits(until) => Some(waits(panel, until - now_ms, on)),
         _ => None,
     };
@@ -153,9 +159,9 @@ fn story(panel: &Panel, on: &Callback<UserAction>, now_ms: f64) -> Tag {
         .child(tag!(div).maybe(waits))
 }
 
-fn lost(farewell: Option<&(crate::socket::CloseReason, bool)>) -> String {
-    match farewell {
-        Some((farewell, true)) => ["✕ Lost: ", &farewell.words(), "."].concat(),
+fn lost(close_reason: Option<&(crate::socket::CloseReason, bool)>) -> String {
+    match close_reason {
+        Some((close_reason, true)) => ["✕ Lost: ", &close_reason.words(), "."].concat(),
         _ => "✕ No connection. A browser does not tell a page why. Perhaps no server listens \
               there, or the server does not accept this page."
             .to_owned(),
@@ -164,12 +170,14 @@ fn lost(farewell: Option<&(crate::socket::CloseReason, bool)>) -> String {
 
 /// When the next try is, and what may be done instead of waiting.
 fn waits(panel: &Panel, rest_ms: f64, on: &Callback<UserAction>) -> Tag {
-    let nth = (panel.redial.failures() + 1).to_string();
+    let nth = (panel.reconnector.failures() + 1).to_string();
     let words = ["Attempt ", &nth, " in ", &seconds(rest_ms.max(0.0)), "."].concat();
     tag!(div, class: "row socket-waits")
         .child(tag!(span, class: "soft").text(words))
         .child(
-            tag!(button, class: "small").clicked(on.reform(|_| UserAction::Again)).text("Try now"),
+            tag!(button, class: "small")
+                .clicked(on.reform(|_| UserAction::Reconnect))
+                .text("Try now"),
         )
         .child(
             tag!(button, class: "small")
@@ -179,47 +187,47 @@ fn waits(panel: &Panel, rest_ms: f64, on: &Callback<UserAction>) -> Tag {
 }
 
 /// The forms to send a message and to close the connection.
-fn speak(panel: &Panel, is_up: bool, on: &Callback<UserAction>) -> Tag {
+fn send_and_close_forms(panel: &Panel, is_up: bool, on: &Callback<UserAction>) -> Tag {
     let typed = &panel.typed;
-    let button = |label: &'static str, wish: UserAction| {
+    let button = |label: &'static str, action: UserAction| {
         tag!(button, type: "button", disabled: !is_up)
-            .clicked(on.reform(move |_| wish.clone()))
+            .clicked(on.reform(move |_| action.clone()))
             .text(label)
     };
     let is_measuring = panel.trips.left > 0;
     let measure = ["Measure ", &SERIES.to_string(), " round trips"].concat();
-    let sends = on.reform(|()| UserAction::SendText);
-    let say = tag!(form, class: "row")
+    let on_send = on.reform(|()| UserAction::SendText);
+    let send = tag!(form, class: "row")
         .on_submit(move |event| {
             event.prevent_default();
-            sends.emit(());
+            on_send.emit(());
         })
         .child(entry(typed, Field::Draft, "Message", &typed.draft, on, UserAction::Draft))
         .child(tag!(button, disabled: !is_up).text("Send as text"))
         .child(button("Send as bytes", UserAction::SendBytes))
         .child(
             tag!(button, type: "button", disabled: !is_up || is_measuring)
-                .clicked(on.reform(|_| UserAction::Series))
+                .clicked(on.reform(|_| UserAction::Measure))
                 .text(measure),
         );
-    let closes = on.reform(|()| UserAction::Close);
+    let on_close = on.reform(|()| UserAction::Close);
     let close = tag!(form, class: "row")
         .on_submit(move |event| {
             event.prevent_default();
-            closes.emit(());
+            on_close.emit(());
         })
         .child(entry(typed, Field::Code, "Close code", &typed.code, on, UserAction::Code))
         .child(entry(typed, Field::Reason, "Reason", &typed.reason, on, UserAction::Reason))
         .child(tag!(button, disabled: !is_up).text("Close"));
-    tag!(div, class: "socket-speak").child(say).child(close)
+    tag!(div, class: "socket-speak").child(send).child(close)
 }
 
 /// The messages, and how long echoes took.
-fn below(panel: &Panel, ground: &PanelContext, now_ms: f64) -> Tag {
-    let width = ground.width.min(860);
+fn below(panel: &Panel, context: &PanelContext, now_ms: f64) -> Tag {
+    let width = context.width.min(860);
     let is_wide = width >= 760;
     let plot = if is_wide { width.saturating_sub(32) * 2 / 5 } else { width };
-    let lines = &panel.talk.lines;
+    let lines = &panel.log.lines;
     let empty = tag!(p, class: "empty").text("No messages yet.");
     let list =
         tag!(ol, class: "socket-lines", tabindex: "0", "aria-label": "Messages, latest first")
@@ -228,7 +236,7 @@ fn below(panel: &Panel, ground: &PanelContext, now_ms: f64) -> Tag {
         .child(tag!(h2, id: "socket-crossed").text("Messages"))
         .child(if lines.is_empty() { empty } else { list });
     let class = if is_wide { "socket-below" } else { "socket-below narrow" };
-    let extensions = panel.redial.line().map(Connection::extensions);
+    let extensions = panel.reconnector.line().map(Connection::extensions);
     let packed = extensions.filter(|agreed| !agreed.is_empty()).map(|agreed| {
         let words =
             ["Both sides agreed on ", &agreed, ": real frames may be smaller than shown here."];
@@ -236,30 +244,30 @@ fn below(panel: &Panel, ground: &PanelContext, now_ms: f64) -> Tag {
     });
     tag!(div, class: class).child(crossed).child(
         tag!(div, class: "socket-figures")
-            .child(sums(panel.talk.sent, panel.talk.came))
+            .child(sums(panel.log.sent, panel.log.received))
             .maybe(packed)
             .child(trips(&panel.trips, plot)),
     )
 }
 
-fn row(line: &Line, now_ms: f64) -> Tag {
-    let (class, sign, way) = match line.way {
-        Way::Out => ("out", "→", "out"),
-        Way::In => ("in", "←", "in"),
+fn row(line: &LoggedMessage, now_ms: f64) -> Tag {
+    let (class, sign, direction) = match line.direction {
+        Direction::Out => ("out", "→", "out"),
+        Direction::In => ("in", "←", "in"),
     };
     let kind = if line.is_text { "text" } else { "bytes" };
     let bytes = line.bytes as u64;
-    let framed = bytes + header(line.bytes, line.way);
+    let framed = bytes + header(line.bytes, line.direction);
     let size = [&count(bytes), " B in a frame of ", &count(framed)].concat();
     let ago = [&seconds(now_ms - line.at_ms), " ago"].concat();
     tag!(li, class: class)
         .key(line.nth)
-        .child(tag!(span, class: "way").text([sign, " ", way].concat()))
+        .child(tag!(span, class: "way").text([sign, " ", direction].concat()))
         .child(tag!(span, class: "load", dir: "auto").text(line.shown.clone()))
         .child(tag!(span, class: "soft size").text([kind, ", ", &size, " · ", &ago].concat()))
 }
 
-fn sums(sent: Sum, came: Sum) -> Tag {
+fn sums(sent: Sum, received: Sum) -> Tag {
     let row = |name: &'static str, sum: Sum| {
         tag!(tr)
             .child(tag!(th, scope: "row").text(name))
@@ -272,20 +280,20 @@ fn sums(sent: Sum, came: Sum) -> Tag {
         .map(|head| if head.is_empty() { tag!(td) } else { tag!(th, scope: "col").text(head) });
     tag!(table, class: "socket-sums")
         .child(tag!(thead).child(tag!(tr).children(heads)))
-        .child(tag!(tbody).child(row("→ out", sent)).child(row("← in", came)))
+        .child(tag!(tbody).child(row("→ out", sent)).child(row("← in", received)))
 }
 
 /// Round trips as a histogram and in words.
 fn trips(trips: &Trips, width: u32) -> Tag {
     let section = tag!(section, class: "socket-trips", "aria-labelledby": "socket-trips-title")
         .child(tag!(h2, id: "socket-trips-title").text("Round trips"));
-    let silent = trips.is_silent.then(|| {
-        let wait = seconds(PATIENCE_MS);
+    let timed_out = trips.has_timed_out.then(|| {
+        let wait = seconds(TIMEOUT_MS);
         let words = "✕ Stopped: nothing came back for ";
         let words = [words, &wait, ". Only a server that echoes can be measured."].concat();
         tag!(p, class: "tone-lost", role: "status").text(words)
     });
-    let section = section.maybe(silent);
+    let section = section.maybe(timed_out);
     let Some(summary) = trips.summary() else {
         return section.child(
             tag!(p, class: "empty").text("None yet: connect to the echo server and measure."),

@@ -5,8 +5,8 @@
 //! [`draw`] shows all of it.
 
 mod draw;
+mod message_log;
 mod panel;
-mod talk;
 mod trips;
 
 use lab_kit::web::real::{PanelContext, Real};
@@ -20,6 +20,6 @@ pub static REAL: Chunk<Real> =
 
 const STYLE: &str = concat!(include_str!("../../socket/style.css"), include_str!("style.css"));
 
-fn panel(ground: &PanelContext) -> Html {
-    html! { <Panel ground={ground.clone()} /> }
+fn panel(context: &PanelContext) -> Html {
+    html! { <Panel context={context.clone()} /> }
 }

@@ -1,7 +1,7 @@
 //! The panel: it owns the connection, and does what the user wants of it.
 
 use super::draw;
-use super::talk::{Load, Talk, Way};
+use super::message_log::{Direction, MessageLog, Payload};
 use super::trips::Trips;
 use crate::socket::address::{self, PageOrigin};
 use crate::socket::{Backoff, CloseReason, Connection, ConnectionState, Event, Reconnector};
@@ -24,7 +24,7 @@ pub const CLOCK: &str = "ws/clock";
 #[derive(Properties, PartialEq)]
 pub struct PanelProps {
     /// What the page gives it.
-    pub ground: PanelContext,
+    pub context: PanelContext,
 }
 
 /// An action of the user.
@@ -33,11 +33,11 @@ pub enum UserAction {
     /// Another address.
     Address(String),
     /// The nearest companion's address of this path.
-    Ready(&'static str),
+    Preset(&'static str),
     /// To connect to it.
     Connect,
     /// To reconnect now.
-    Again,
+    Reconnect,
     /// To stop reconnecting.
     GiveUp,
     /// Another text to send.
@@ -47,7 +47,7 @@ pub enum UserAction {
     /// To send the bytes that it names.
     SendBytes,
     /// A hundred round trips.
-    Series,
+    Measure,
     /// Another close code.
     Code(String),
     /// Another reason.
@@ -59,11 +59,11 @@ pub enum UserAction {
 /// Events of the panel.
 pub enum PanelMsg {
     /// An action of the user.
-    Wish(UserAction),
+    Action(UserAction),
     /// An event of the connection of this number.
-    Heard(u32, Event),
+    Socket(u32, Event),
     /// It is time to reconnect.
-    Again,
+    Reconnect,
     /// Some time has passed.
     Tick,
 }
@@ -80,7 +80,7 @@ pub struct Typed {
     /// The close reason.
     pub reason: String,
     /// Which of these is wrong, and why.
-    pub wrong: Option<(Field, String)>,
+    pub invalid: Option<(Field, String)>,
 }
 
 /// A field that a user types in.
@@ -99,22 +99,22 @@ pub enum Field {
 /// The panel.
 pub struct Panel {
     /// Where the page comes from.
-    pub home: PageOrigin,
+    pub origin: PageOrigin,
     /// What was typed.
     pub typed: Typed,
     /// The path of the preset address that is shown, whose host changes when a companion is found. `None` once the user
     /// has typed another address, or has connected.
-    ready: Option<&'static str>,
+    preset: Option<&'static str>,
     /// The address of the connection, whatever is typed meanwhile.
-    pub called: String,
+    pub connected_to: String,
     /// The connection.
-    pub redial: Reconnector<Connection>,
+    pub reconnector: Reconnector<Connection>,
     /// The user has closed the connection.
-    is_leaving: bool,
+    is_closing: bool,
     /// How the last connection ended, and whether it had ever been open.
-    pub farewell: Option<(CloseReason, bool)>,
+    pub close_reason: Option<(CloseReason, bool)>,
     /// The messages.
-    pub talk: Talk,
+    pub log: MessageLog,
     /// How long echoes took.
     pub trips: Trips,
     tick: Option<Interval>,
@@ -125,48 +125,50 @@ impl Component for Panel {
     type Properties = PanelProps;
 
     fn create(ctx: &Context<Self>) -> Panel {
-        let home = PageOrigin::here();
+        let origin = PageOrigin::here();
         let typed = Typed {
-            address: ready_address(&ctx.props().ground, &home, ECHO),
+            address: preset_address(&ctx.props().context, &origin, ECHO),
             draft: "Hello".to_owned(),
             code: "1000".to_owned(),
             reason: String::new(),
-            wrong: None,
+            invalid: None,
         };
         Panel {
-            home,
+            origin,
             typed,
-            ready: Some(ECHO),
-            called: String::new(),
-            redial: Reconnector::new(BACKOFF),
-            is_leaving: false,
-            farewell: None,
-            talk: Talk::default(),
+            preset: Some(ECHO),
+            connected_to: String::new(),
+            reconnector: Reconnector::new(BACKOFF),
+            is_closing: false,
+            close_reason: None,
+            log: MessageLog::default(),
             trips: Trips::default(),
             tick: None,
         }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &PanelProps) -> bool {
-        if let Some(path) = self.ready {
-            self.typed.address = ready_address(&ctx.props().ground, &self.home, path);
+        if let Some(path) = self.preset {
+            self.typed.address = preset_address(&ctx.props().context, &self.origin, path);
         }
         true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: PanelMsg) -> bool {
         match msg {
-            PanelMsg::Wish(wish) => self.wish(ctx, wish),
-            PanelMsg::Heard(call, _) if !self.redial.is_current(call) => return false,
-            PanelMsg::Heard(_, event) => self.hear(ctx, event),
-            PanelMsg::Again => self.call(ctx),
+            PanelMsg::Action(action) => self.on_action(ctx, action),
+            PanelMsg::Socket(attempt, _) if !self.reconnector.is_current(attempt) => return false,
+            PanelMsg::Socket(_, event) => self.on_socket_event(ctx, event),
+            PanelMsg::Reconnect => self.open(ctx),
             PanelMsg::Tick => {
-                self.trips.wait(now_ms());
-                return ctx.props().ground.is_shown;
+                self.trips.check_timeout(now_ms());
+                return ctx.props().context.is_shown;
             }
         }
-        let is_ticking =
-            matches!(self.redial.standing(), ConnectionState::Waits(_) | ConnectionState::Up(_));
+        let is_ticking = matches!(
+            self.reconnector.standing(),
+            ConnectionState::Waits(_) | ConnectionState::Up(_)
+        );
         if is_ticking != self.tick.is_some() {
             let link = ctx.link().clone();
             self.tick = is_ticking
@@ -176,37 +178,37 @@ impl Component for Panel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        draw::panel(self, &ctx.props().ground, &ctx.link().callback(PanelMsg::Wish), now_ms())
+        draw::panel(self, &ctx.props().context, &ctx.link().callback(PanelMsg::Action), now_ms())
     }
 }
 
 impl Panel {
-    fn wish(&mut self, ctx: &Context<Self>, wish: UserAction) {
-        if !matches!(wish, UserAction::Draft(_) | UserAction::Reason(_)) {
-            self.typed.wrong = None;
+    fn on_action(&mut self, ctx: &Context<Self>, action: UserAction) {
+        if !matches!(action, UserAction::Draft(_) | UserAction::Reason(_)) {
+            self.typed.invalid = None;
         }
-        match wish {
+        match action {
             UserAction::Address(address) => {
-                self.ready = None;
+                self.preset = None;
                 self.typed.address = address;
             }
-            UserAction::Ready(path) => {
-                self.ready = Some(path);
-                self.typed.address = ready_address(&ctx.props().ground, &self.home, path);
+            UserAction::Preset(path) => {
+                self.preset = Some(path);
+                self.typed.address = preset_address(&ctx.props().context, &self.origin, path);
             }
             UserAction::Connect => {
-                self.ready = None;
+                self.preset = None;
                 self.connect(ctx);
             }
-            UserAction::Again => self.call(ctx),
-            UserAction::GiveUp => self.redial.give_up(),
+            UserAction::Reconnect => self.open(ctx),
+            UserAction::GiveUp => self.reconnector.give_up(),
             UserAction::Draft(draft) => self.typed.draft = draft,
-            UserAction::SendText => self.send(Load::Text(self.typed.draft.clone()), true),
+            UserAction::SendText => self.send(Payload::Text(self.typed.draft.clone()), true),
             UserAction::SendBytes => match read_hex(&self.typed.draft) {
-                Ok(bytes) => self.send(Load::Bytes(bytes), true),
-                Err(why) => self.typed.wrong = Some((Field::Draft, why)),
+                Ok(bytes) => self.send(Payload::Bytes(bytes), true),
+                Err(why) => self.typed.invalid = Some((Field::Draft, why)),
             },
-            UserAction::Series => {
+            UserAction::Measure => {
                 self.trips.begin();
                 self.next_trip();
             }
@@ -217,66 +219,66 @@ impl Panel {
     }
 
     fn connect(&mut self, ctx: &Context<Self>) {
-        self.redial.give_up();
-        match address::read(&self.typed.address, self.home.is_secure) {
+        self.reconnector.give_up();
+        match address::read(&self.typed.address, self.origin.is_secure) {
             Ok(address) => {
-                self.called = address.to_owned();
-                self.call(ctx);
+                self.connected_to = address.to_owned();
+                self.open(ctx);
             }
-            Err(why) => self.typed.wrong = Some((Field::Address, why.to_string())),
+            Err(why) => self.typed.invalid = Some((Field::Address, why.to_string())),
         }
     }
 
-    fn call(&mut self, ctx: &Context<Self>) {
-        (self.is_leaving, self.farewell) = (false, None);
-        self.trips.cut();
+    fn open(&mut self, ctx: &Context<Self>) {
+        (self.is_closing, self.close_reason) = (false, None);
+        self.trips.on_disconnect();
         let link = ctx.link().clone();
-        let called = self.redial.call(|call| {
-            let hear = link.callback(move |event| PanelMsg::Heard(call, event));
-            Connection::open(&self.called, hear)
+        let opened = self.reconnector.call(|attempt| {
+            let on_event = link.callback(move |event| PanelMsg::Socket(attempt, event));
+            Connection::open(&self.connected_to, on_event)
         });
-        if let Err(why) = called {
-            self.typed.wrong = Some((Field::Address, why));
+        if let Err(why) = opened {
+            self.typed.invalid = Some((Field::Address, why));
         }
     }
 
-    fn hear(&mut self, ctx: &Context<Self>, event: Event) {
+    fn on_socket_event(&mut self, ctx: &Context<Self>, event: Event) {
         match event {
-            Event::Open => self.redial.opened(now_ms()),
-            Event::Text(text) => self.came(Load::Text(text)),
-            Event::Bytes(bytes) => self.came(Load::Bytes(bytes)),
-            Event::Closed(farewell) => {
-                let was_up = matches!(self.redial.standing(), ConnectionState::Up(_));
+            Event::Open => self.reconnector.opened(now_ms()),
+            Event::Text(text) => self.on_message(Payload::Text(text)),
+            Event::Bytes(bytes) => self.on_message(Payload::Bytes(bytes)),
+            Event::Closed(close_reason) => {
+                let was_up = matches!(self.reconnector.standing(), ConnectionState::Up(_));
                 // A clean close with code 1000 is intentional, so the page does not reconnect.
-                let is_over = self.is_leaving || farewell.is_clean && farewell.code == 1000;
-                self.farewell = Some((farewell, was_up));
-                self.trips.cut();
+                let is_over = self.is_closing || close_reason.is_clean && close_reason.code == 1000;
+                self.close_reason = Some((close_reason, was_up));
+                self.trips.on_disconnect();
                 if is_over {
-                    self.redial.give_up();
+                    self.reconnector.give_up();
                 } else {
                     let link = ctx.link().clone();
-                    self.redial.lost(now_ms(), move || link.send_message(PanelMsg::Again));
+                    self.reconnector.lost(now_ms(), move || link.send_message(PanelMsg::Reconnect));
                 }
             }
         }
     }
 
-    fn send(&mut self, load: Load, is_shown: bool) {
-        let Some(line) = self.redial.line() else { return };
-        match &load {
-            Load::Text(text) => line.text(text),
-            Load::Bytes(bytes) => line.bytes(bytes),
+    fn send(&mut self, payload: Payload, is_shown: bool) {
+        let Some(connection) = self.reconnector.line() else { return };
+        match &payload {
+            Payload::Text(text) => connection.text(text),
+            Payload::Bytes(bytes) => connection.bytes(bytes),
         }
         let now = now_ms();
-        self.talk.note(Way::Out, &load, now, is_shown);
-        self.trips.sent(load, now);
+        self.log.record(Direction::Out, &payload, now, is_shown);
+        self.trips.sent(payload, now);
     }
 
-    fn came(&mut self, load: Load) {
+    fn on_message(&mut self, payload: Payload) {
         let now = now_ms();
-        let is_of_series = self.trips.left > 0 && load == self.trip();
-        self.talk.note(Way::In, &load, now, !is_of_series);
-        self.trips.came(&load, now);
+        let is_of_series = self.trips.left > 0 && payload == self.trip();
+        self.log.record(Direction::In, &payload, now, !is_of_series);
+        self.trips.received(&payload, now);
         if is_of_series {
             self.trips.left -= 1;
             self.next_trip();
@@ -284,19 +286,19 @@ impl Panel {
     }
 
     /// What the next round trip of a measurement carries.
-    fn trip(&self) -> Load {
-        Load::Text(["round trip ", &self.trips.left.to_string()].concat())
+    fn trip(&self) -> Payload {
+        Payload::Text(["round trip ", &self.trips.left.to_string()].concat())
     }
 
     fn next_trip(&mut self) {
         if self.trips.left > 0 {
-            self.trips.ask(now_ms());
+            self.trips.start_trip(now_ms());
             self.send(self.trip(), false);
         }
     }
 
     fn close(&mut self) {
-        let Some(line) = self.redial.line() else { return };
+        let Some(connection) = self.reconnector.line() else { return };
         let Typed { code, reason, .. } = &self.typed;
         let closed = match code.trim().parse() {
             // A close frame has 125 bytes, and the code takes two (RFC 6455, section 5.5).
@@ -305,19 +307,19 @@ impl Panel {
                 Err((Field::Reason, ["it has at most 123 bytes; this one has ", &length].concat()))
             }
             Ok(code @ (1000 | 3000..=4999)) => {
-                line.close(code, reason).map_err(|why| (Field::Code, why))
+                connection.close(code, reason).map_err(|why| (Field::Code, why))
             }
             _ => Err((Field::Code, "a page may send 1000, or 3000 to 4999".to_owned())),
         };
         match closed {
-            Ok(()) => self.is_leaving = true,
-            Err(wrong) => self.typed.wrong = Some(wrong),
+            Ok(()) => self.is_closing = true,
+            Err(invalid) => self.typed.invalid = Some(invalid),
         }
     }
 }
 
 /// A path of the companion that serves the page, or of one that may run on this machine.
-pub fn ready_address(ground: &PanelContext, home: &PageOrigin, path: &str) -> String {
-    let server = if ground.has_companion { &home.beside } else { address::ON_THIS_MACHINE };
+pub fn preset_address(context: &PanelContext, origin: &PageOrigin, path: &str) -> String {
+    let server = if context.has_companion { &origin.beside } else { address::ON_THIS_MACHINE };
     [server, path].concat()
 }

@@ -1,6 +1,6 @@
 //! How long an echo takes: from sending a message until the same one comes back.
 
-use super::talk::Load;
+use super::message_log::Payload;
 use std::collections::VecDeque;
 
 /// So many round trips are remembered.
@@ -10,22 +10,22 @@ const OPEN_MOST: usize = 64;
 /// A measurement sends so many messages, each when the one before has come back.
 pub const SERIES: u32 = 100;
 /// A measurement is given up when nothing has come back for so long, in milliseconds.
-pub const PATIENCE_MS: f64 = 10_000.0;
+pub const TIMEOUT_MS: f64 = 10_000.0;
 /// The histogram has so many bars.
 const BARS: usize = 24;
 
 /// Round trips.
 #[derive(Debug, Default)]
 pub struct Trips {
-    open: VecDeque<(Load, f64)>,
+    open: VecDeque<(Payload, f64)>,
     /// All that were measured, in milliseconds.
     pub all_ms: VecDeque<f64>,
     /// How many of a measurement are still to come back.
     pub left: u32,
     /// When the latest of them was sent.
-    asked_ms: f64,
+    started_ms: f64,
     /// Whether the latest measurement was given up.
-    pub is_silent: bool,
+    pub has_timed_out: bool,
 }
 
 /// The statistics of the round trips, in milliseconds.
@@ -45,8 +45,8 @@ pub struct Summary {
 
 impl Trips {
     /// A message is sent.
-    pub fn sent(&mut self, load: Load, at_ms: f64) {
-        self.open.push_back((load, at_ms));
+    pub fn sent(&mut self, payload: Payload, at_ms: f64) {
+        self.open.push_back((payload, at_ms));
         if self.open.len() > OPEN_MOST {
             self.open.pop_front();
         }
@@ -54,8 +54,8 @@ impl Trips {
 
     /// A message arrives. If it is an echo, returns how long that took. A server that echoes keeps
     /// the order, and may send messages of its own in between.
-    pub fn came(&mut self, load: &Load, at_ms: f64) -> Option<f64> {
-        let nth = self.open.iter().position(|(sent, _)| sent == load)?;
+    pub fn received(&mut self, payload: &Payload, at_ms: f64) -> Option<f64> {
+        let nth = self.open.iter().position(|(sent, _)| sent == payload)?;
         let (_, sent_ms) = self.open.drain(..=nth).next_back()?;
         let took = at_ms - sent_ms;
         self.all_ms.push_back(took);
@@ -67,25 +67,25 @@ impl Trips {
 
     /// A measurement begins.
     pub fn begin(&mut self) {
-        (self.left, self.is_silent) = (SERIES, false);
+        (self.left, self.has_timed_out) = (SERIES, false);
     }
 
     /// The next message of a measurement is sent.
-    pub fn ask(&mut self, now_ms: f64) {
-        self.asked_ms = now_ms;
+    pub fn start_trip(&mut self, now_ms: f64) {
+        self.started_ms = now_ms;
     }
 
     /// Stops a measurement if its latest message has had no echo for too long.
-    pub fn wait(&mut self, now_ms: f64) {
-        if self.left > 0 && now_ms - self.asked_ms > PATIENCE_MS {
-            (self.left, self.is_silent) = (0, true);
+    pub fn check_timeout(&mut self, now_ms: f64) {
+        if self.left > 0 && now_ms - self.started_ms > TIMEOUT_MS {
+            (self.left, self.has_timed_out) = (0, true);
         }
     }
 
     /// The connection is lost, with the messages in flight.
-    pub fn cut(&mut self) {
+    pub fn on_disconnect(&mut self) {
         self.open.clear();
-        (self.left, self.is_silent) = (0, false);
+        (self.left, self.has_timed_out) = (0, false);
     }
 
     /// Their statistics; `None` before the first.
@@ -114,32 +114,32 @@ impl Trips {
 mod tests {
     use super::*;
 
-    fn text(text: &str) -> Load {
-        Load::Text(text.to_owned())
+    fn text(text: &str) -> Payload {
+        Payload::Text(text.to_owned())
     }
 
     #[test]
-    fn an_echo_is_told_from_what_a_server_says_of_itself() {
+    fn an_echo_is_distinguished_from_other_server_messages() {
         let mut trips = Trips::default();
         trips.sent(text("a"), 10.0);
         trips.sent(text("b"), 11.0);
-        assert_eq!(trips.came(&text("12:00"), 12.0), None);
-        assert_eq!(trips.came(&text("a"), 13.0), Some(3.0));
-        assert_eq!(trips.came(&text("b"), 15.0), Some(4.0));
-        assert_eq!(trips.came(&text("b"), 16.0), None);
+        assert_eq!(trips.received(&text("12:00"), 12.0), None);
+        assert_eq!(trips.received(&text("a"), 13.0), Some(3.0));
+        assert_eq!(trips.received(&text("b"), 15.0), Some(4.0));
+        assert_eq!(trips.received(&text("b"), 16.0), None);
     }
 
     #[test]
-    fn who_does_not_echo_is_not_waited_for_without_end() {
+    fn a_measurement_without_echoes_times_out() {
         let mut trips = Trips::default();
         trips.begin();
-        trips.ask(1_000.0);
-        trips.wait(1_000.0 + PATIENCE_MS);
-        assert_eq!((trips.left, trips.is_silent), (SERIES, false));
-        trips.wait(1_001.0 + PATIENCE_MS);
-        assert_eq!((trips.left, trips.is_silent), (0, true));
+        trips.start_trip(1_000.0);
+        trips.check_timeout(1_000.0 + TIMEOUT_MS);
+        assert_eq!((trips.left, trips.has_timed_out), (SERIES, false));
+        trips.check_timeout(1_001.0 + TIMEOUT_MS);
+        assert_eq!((trips.left, trips.has_timed_out), (0, true));
         trips.begin();
-        assert!(!trips.is_silent);
+        assert!(!trips.has_timed_out);
     }
 
     #[test]

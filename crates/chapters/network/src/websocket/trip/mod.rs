@@ -115,7 +115,9 @@ impl Model for Trips {
         if let Some(cut) = record.cut {
             cx.after(cut, Event::Cut);
         }
-        Transport::ALL.into_iter().for_each(|way| cx.after(record.of(way).took, Event::End(way)));
+        Transport::ALL
+            .into_iter()
+            .for_each(|transport| cx.after(record.of(transport).took, Event::End(transport)));
         cx.tell(Fact::Sent(text.clone()));
         *state = Some(Trip {
             text,
@@ -126,28 +128,34 @@ impl Model for Trips {
     }
 
     fn on_event(&self, state: &mut Option<Trip>, event: Event, cx: &mut Cx<'_, Trips>) {
-        let (Event::End(way), Some(trip)) = (event, state) else { return cx.tell(Fact::Cut) };
+        let (Event::End(transport), Some(trip)) = (event, state) else { return cx.tell(Fact::Cut) };
         trip.underway -= 1;
-        let delivery = trip.record.of(way);
-        cx.tell(if delivery.is_lost { Fact::Lost(way) } else { Fact::Arrived(way, delivery.took) });
+        let delivery = trip.record.of(transport);
+        cx.tell(if delivery.is_lost {
+            Fact::Lost(transport)
+        } else {
+            Fact::Arrived(transport, delivery.took)
+        });
     }
 
     fn say(&self, fact: &Fact) -> Said {
         match fact {
             Fact::Sent(text) => Said::plain(format!("the server has “{text}” to send")),
             Fact::Cut => Said::mark(Tone::Lost, "every connection broke"),
-            Fact::Arrived(way, took) => Said::mark(
+            Fact::Arrived(transport, took) => Said::mark(
                 Tone::Ok,
-                format!("{}: it arrived after {}", way.name(), duration(*took)),
+                format!("{}: it arrived after {}", transport.name(), duration(*took)),
             ),
-            Fact::Lost(way) => Said::mark(Tone::Lost, [way.name(), ": it is lost"].concat()),
+            Fact::Lost(transport) => {
+                Said::mark(Tone::Lost, [transport.name(), ": it is lost"].concat())
+            }
         }
     }
 
     fn name_event(&self, event: &Event) -> String {
         match event {
             Event::Cut => "every connection breaks".to_owned(),
-            Event::End(way) => [way.name(), ": the message’s trip ends"].concat(),
+            Event::End(transport) => [transport.name(), ": the message’s trip ends"].concat(),
         }
     }
 

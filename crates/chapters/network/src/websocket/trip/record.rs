@@ -62,26 +62,26 @@ impl Record {
         let mut deliveries = [const { None }; 4];
         while deliveries.iter().any(Option::is_none) {
             world.advance(Time::END, 1, None);
-            for (delivery, told) in deliveries.iter_mut().zip(&world.state().past.0.ways) {
-                *delivery = delivery.take().or_else(|| Delivery::of(told, sent));
+            for (delivery, history) in deliveries.iter_mut().zip(&world.state().past.0.ways) {
+                *delivery = delivery.take().or_else(|| Delivery::of(history, sent));
             }
         }
         Record { cut, deliveries: deliveries.map(Option::unwrap_or_default) }
     }
 
-    pub fn of(&self, way: Transport) -> &Delivery {
-        &self.deliveries[way.place()]
+    pub fn of(&self, transport: Transport) -> &Delivery {
+        &self.deliveries[transport.place()]
     }
 }
 
 impl Delivery {
-    fn of(told: &TransportHistory, start: Time) -> Option<Delivery> {
-        let ended = told.ended[Party::Server as usize].front()?;
+    fn of(history: &TransportHistory, start: Time) -> Option<Delivery> {
+        let ended = history.ended[Party::Server as usize].front()?;
         let packet = |&InFlight { message, sent, end, is_lost, .. }: &InFlight| {
             (sent >= start).then_some(())?;
             Some(Packet { message, sent: sent.since(start), end: end?.since(start), is_lost })
         };
-        let packets = told.flights.iter().filter_map(packet).collect();
+        let packets = history.flights.iter().filter_map(packet).collect();
         Some(Delivery { took: ended.at.since(start), is_lost: ended.is_missed, packets })
     }
 

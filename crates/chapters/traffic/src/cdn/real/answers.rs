@@ -17,7 +17,7 @@ const NOTE: &str = "Versions and times are real, and the places on the map are n
     answers late on purpose, to simulate distance.";
 
 /// The confirmation of the latest action, or its error.
-pub type Done = Option<Result<&'static str, String>>;
+pub type ActionResult = Option<Result<&'static str, String>>;
 
 /// A text, encoded for a URL's query.
 pub fn quoted(text: &str) -> String {
@@ -26,7 +26,7 @@ pub fn quoted(text: &str) -> String {
 
 /// One response.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Answer {
+pub struct EdgeResponse {
     /// Its serial number.
     pub number: u32,
     /// The requested path and query.
@@ -51,7 +51,7 @@ pub struct Answer {
     pub is_cut: bool,
 }
 
-impl Answer {
+impl EdgeResponse {
     /// All values of a header, as one.
     pub fn field(&self, name: &str) -> Option<String> {
         let named = self.fields.iter().filter(|field| field.0.eq_ignore_ascii_case(name));
@@ -82,15 +82,15 @@ impl Answer {
 
 /// The latest responses, and what is known from them.
 #[derive(Default)]
-pub struct Answers {
+pub struct ResponseLog {
     /// The latest last, each with whether it was an old version.
-    latest: Vec<(Answer, bool)>,
+    latest: Vec<(EdgeResponse, bool)>,
     pub known: Knowledge,
 }
 
-impl Answers {
+impl ResponseLog {
     /// Adds a response. If the list is full, the oldest is dropped.
-    pub fn push(&mut self, answer: Answer) {
+    pub fn push(&mut self, answer: EdgeResponse) {
         if self.latest.len() == SHOWN_MAX {
             self.latest.remove(0);
         }
@@ -98,12 +98,12 @@ impl Answers {
         self.latest.push((answer, is_old));
     }
 
-    pub fn latest(&self) -> Option<&Answer> {
+    pub fn latest(&self) -> Option<&EdgeResponse> {
         self.latest.last().map(|(answer, _)| answer)
     }
 
     /// The latest event, in a sentence or two.
-    pub fn headline(&self, done: &Done) -> Tag {
+    pub fn headline(&self, done: &ActionResult) -> Tag {
         let (text, tone) = match done {
             _ if self.known.is_waiting => ("The request is on its way…".to_owned(), "tone-soft"),
             Some(Ok(done)) => ((*done).to_owned(), ""),
@@ -138,14 +138,14 @@ impl Answers {
     }
 }
 
-fn line(answer: &Answer, is_old: bool) -> Tag {
+fn line(answer: &EdgeResponse, is_old: bool) -> Tag {
     let cache_status = answer.cache_status();
-    let told = CacheStatus::of(&cache_status);
+    let parsed = CacheStatus::of(&cache_status);
     let (outcome, tone) =
-        if is_old { ("✕ old version", "tone-lost") } else { told.outcome().sign() };
+        if is_old { ("✕ old version", "tone-lost") } else { parsed.outcome().sign() };
     let age = answer.field("age").map(|age| [" · Age: ", &age].concat()).unwrap_or_default();
     let status = answer.status.to_string();
-    let said = [&status, &age, " · Cache-Status: ", &cache_status].concat();
+    let status_line = [&status, &age, " · Cache-Status: ", &cache_status].concat();
     tag!(li)
         .key(answer.number)
         .child(
@@ -158,6 +158,6 @@ fn line(answer: &Answer, is_old: bool) -> Tag {
             tag!(div)
                 .child(tag!(p).text(answer.explained()))
                 .child(tag!(code).text(answer.address.clone()))
-                .child(tag!(code).text(said)),
+                .child(tag!(code).text(status_line)),
         )
 }

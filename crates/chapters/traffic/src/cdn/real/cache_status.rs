@@ -42,18 +42,18 @@ impl<'a> CacheStatus<'a> {
         self.0.split(';').find_map(|part| part.trim().strip_prefix(name)?.strip_prefix('='))
     }
 
-    fn says(self, what: &str) -> bool {
+    fn has_flag(self, what: &str) -> bool {
         self.0.split(';').any(|part| part.trim() == what)
     }
 
     /// Whether it served a copy without waiting for the origin.
     pub fn is_hit(self) -> bool {
-        self.says("hit")
+        self.has_flag("hit")
     }
 
     /// Whether it has a copy after this answer.
     pub fn has_copy(self) -> bool {
-        self.says("stored") || !matches!(self.outcome(), Outcome::Miss | Outcome::Failed)
+        self.has_flag("stored") || !matches!(self.outcome(), Outcome::Miss | Outcome::Failed)
     }
 
     /// For how many more seconds the answer is fresh; at zero and below it is stale.
@@ -73,7 +73,7 @@ impl<'a> CacheStatus<'a> {
                 }
             }
             _ if self.parameter("fwd-status") == Some("304") => Outcome::Revalidated,
-            _ if is_stale && !self.says("stored") => Outcome::Stale,
+            _ if is_stale && !self.has_flag("stored") => Outcome::Stale,
             Some("no-answer" | "unreachable") => Outcome::Failed,
             _ => Outcome::Miss,
         }
@@ -112,7 +112,7 @@ impl<'a> CacheStatus<'a> {
             _ => "The origin was asked",
         };
         let then = match self.parameter("detail") {
-            _ if self.says("stored") => ", and the response is kept.",
+            _ if self.has_flag("stored") => ", and the response is kept.",
             Some("private") => ". The response is for one reader alone, and not kept.",
             Some("no-store") => ". The origin forbids keeping the response.",
             Some("set-cookie") => ". The response sets a cookie, and is not kept.",
@@ -139,7 +139,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_nearest_cache_is_told_and_explained() {
+    fn the_nearest_cache_is_parsed_and_explained() {
         for (cache_status, outcome, words) in [
             ("shield; fwd=stale, near; hit; ttl=4", Outcome::Hit, "fresh for another 4 s"),
             ("shield; hit; ttl=4, near; fwd=uri-miss; stored", Outcome::Miss, "response is kept"),
@@ -155,9 +155,9 @@ mod tests {
             ("near; fwd=vary-miss; stored", Outcome::Miss, "for other readers"),
             ("", Outcome::Miss, "The origin was asked."),
         ] {
-            let told = CacheStatus::of(cache_status);
-            assert_eq!(told.outcome(), outcome, "{cache_status}");
-            assert!(told.explained().contains(words), "{cache_status}: {}", told.explained());
+            let parsed = CacheStatus::of(cache_status);
+            assert_eq!(parsed.outcome(), outcome, "{cache_status}");
+            assert!(parsed.explained().contains(words), "{cache_status}: {}", parsed.explained());
         }
     }
 }

@@ -12,12 +12,12 @@ pub fn choice(
     chosen: usize,
     on: Callback<usize>,
 ) -> Tag {
-    let hear = on.reform(|event: Event| {
+    let on_change = on.reform(|event: Event| {
         let select = event.target_unchecked_into::<HtmlSelectElement>();
         usize::try_from(select.selected_index()).unwrap_or(0)
     });
     let option = |(nth, name)| tag!(option, selected: nth == chosen).key(nth).text(name);
-    let select = tag!(select).changed(hear);
+    let select = tag!(select).changed(on_change);
     tag!(label, class: "cdn-choice")
         .child(tag!(span).text(label))
         .child(select.children(names.into_iter().enumerate().map(option)))

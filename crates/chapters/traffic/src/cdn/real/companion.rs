@@ -6,30 +6,30 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{EventSource, MessageEvent, XmlHttpRequest};
 use yew::Callback;
 
-use super::answers::{Answer, quoted};
+use super::answers::{EdgeResponse, quoted};
 use super::cache_status::{CacheStatus, Outcome};
 use super::knowledge::version;
-use super::prediction::Asked;
+use super::prediction::PageRequest;
 use crate::cdn::message::Version;
 use http_cache::protocol::{About, Fetched, Happened, Purged};
 
 /// Asks which edge the companion has.
 pub fn about(on: Callback<Result<About, String>>) {
-    ask("GET", "edge/about", "", on);
+    call_api("GET", "edge/about", "", on);
 }
 
 /// Sends a request through the edge.
-pub fn fetch(asked: &Asked, on: Callback<Result<Answer, String>>) {
+pub fn fetch(request: &PageRequest, on: Callback<Result<EdgeResponse, String>>) {
     let field =
         |(name, value): &(String, String)| ["&field=", &quoted(name), ":", &quoted(value)].concat();
-    let fields: String = asked.fields.iter().map(field).collect();
-    let path = ["edge/fetch?path=", &quoted(&asked.address), &fields].concat();
-    let address = asked.address.clone();
+    let fields: String = request.fields.iter().map(field).collect();
+    let path = ["edge/fetch?path=", &quoted(&request.address), &fields].concat();
+    let address = request.address.clone();
     let answer = move |fetched: Fetched| {
         // The companion sends only the beginning of a long body.
         let is_picture =
             |text: &String| text.starts_with("<svg") && text.len() as u64 == fetched.bytes;
-        let mut answer = Answer {
+        let mut answer = EdgeResponse {
             address: address.clone(),
             status: fetched.status,
             took_ms: fetched.whole_us as f64 / 1e3,
@@ -37,14 +37,14 @@ pub fn fetch(asked: &Asked, on: Callback<Result<Answer, String>>) {
             picture: fetched.text.clone().filter(is_picture),
             fields: fetched.fields,
             is_cut: !fetched.is_whole,
-            ..Answer::default()
+            ..EdgeResponse::default()
         };
         if CacheStatus::of(&answer.cache_status()).outcome() == Outcome::Failed {
             answer.failure = fetched.text.map(|why| why.trim_end().to_owned());
         }
         answer
     };
-    ask("GET", &path, "", on.reform(move |fetched: Result<_, _>| fetched.map(&answer)));
+    call_api("GET", &path, "", on.reform(move |fetched: Result<_, _>| fetched.map(&answer)));
 }
 
 /// Publishes a new version at the demo origin, and hands on its number.
@@ -54,16 +54,26 @@ pub fn publish(path: &str, token: &str, on: Callback<Result<Option<Version>, Str
         _ => Err(fetched.text.unwrap_or_default()),
     };
     let address = ["edge/fetch?path=/quietly", &quoted(path)].concat();
-    ask("POST", &address, token, on.reform(move |fetched: Result<_, _>| fetched.and_then(read)));
+    call_api(
+        "POST",
+        &address,
+        token,
+        on.reform(move |fetched: Result<_, _>| fetched.and_then(read)),
+    );
 }
 
 /// Empties the edge.
 pub fn purge(token: &str, on: Callback<Result<(), String>>) {
-    ask("POST", "edge/purge?prefix=/", token, on.reform(|done: Result<Purged, _>| done.map(drop)));
+    call_api(
+        "POST",
+        "edge/purge?prefix=/",
+        token,
+        on.reform(|done: Result<Purged, _>| done.map(drop)),
+    );
 }
 
 /// Sends a request to the companion. `on` gets the parsed response, or the error.
-fn ask<T: DeserializeOwned + 'static>(
+fn call_api<T: DeserializeOwned + 'static>(
     method: &str,
     address: &str,
     token: &str,
@@ -72,7 +82,7 @@ fn ask<T: DeserializeOwned + 'static>(
     let lost = "the server does not answer".to_owned();
     let Ok(request) = XmlHttpRequest::new() else { return on.emit(Err(lost)) };
     let answered = request.clone();
-    let hear = Closure::once_into_js(move || {
+    let listener = Closure::once_into_js(move || {
         let text = answered.response_text().ok().flatten().unwrap_or_default();
         let read = match answered.status() {
             Ok(200) => serde_json::from_str(&text).map_err(|_| {
@@ -90,7 +100,7 @@ fn ask<T: DeserializeOwned + 'static>(
         };
         on.emit(read);
     });
-    request.set_onloadend(Some(hear.unchecked_ref()));
+    request.set_onloadend(Some(listener.unchecked_ref()));
     let sent = request.open(method, address).and_then(|()| {
         if !token.is_empty() {
             request.set_request_header("authorization", &["Bearer ", token].concat())?;
@@ -106,21 +116,21 @@ fn ask<T: DeserializeOwned + 'static>(
 /// What happens at the edge, for as long as this value lives.
 pub struct Events {
     source: EventSource,
-    _hear: Closure<dyn Fn(MessageEvent)>,
+    _listener: Closure<dyn Fn(MessageEvent)>,
 }
 
 impl Events {
     /// Listens from now on.
     pub fn listen(on: Callback<Happened>) -> Option<Self> {
         let source = EventSource::new("edge/events").ok()?;
-        let hear = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
-            let told = event.data().as_string();
-            if let Some(happened) = told.and_then(|told| serde_json::from_str(&told).ok()) {
+        let listener = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
+            let data = event.data().as_string();
+            if let Some(happened) = data.and_then(|data| serde_json::from_str(&data).ok()) {
                 on.emit(happened);
             }
         });
-        source.set_onmessage(Some(hear.as_ref().unchecked_ref()));
-        Some(Self { source, _hear: hear })
+        source.set_onmessage(Some(listener.as_ref().unchecked_ref()));
+        Some(Self { source, _listener: listener })
     }
 }
 

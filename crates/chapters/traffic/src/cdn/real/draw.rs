@@ -7,12 +7,12 @@ use yew::prelude::*;
 
 use super::choice::choice;
 use super::panel::{Input, LIFETIMES, Panel, SWITCHES};
-use super::words::foretold;
+use super::words::describe;
 use super::{LANGUAGES, headers, worker};
 use http_cache::protocol::{About, Happened};
 use lab_kit::web::real::PanelContext;
 
-pub fn panel(panel: &Panel, ground: &PanelContext, on: &Callback<Input>) -> Html {
+pub fn panel(panel: &Panel, context: &PanelContext, on: &Callback<Input>) -> Html {
     let is_demo = panel.own_origin().is_none();
     let folds = tag!(div, class: "cdn-folds")
         .child(fold(
@@ -33,7 +33,7 @@ pub fn panel(panel: &Panel, ground: &PanelContext, on: &Callback<Input>) -> Html
     ];
     let head = tag!(div, class: "cdn-head")
         .child(tag!(h2, id: "cdn-edge-title").text("A real caching proxy"))
-        .child(tag!(p, class: "soft").text(whereabouts(panel, ground)));
+        .child(tag!(p, class: "soft").text(edge_description(panel, context)));
     let screen = tag!(div, class: "cdn-screen")
         .child(
             tag!(div, class: "cdn-column")
@@ -46,7 +46,7 @@ pub fn panel(panel: &Panel, ground: &PanelContext, on: &Callback<Input>) -> Html
             tag!(div, class: "cdn-result")
                 .child(panel.answers.headline(&panel.done))
                 .child(headers::draw(panel.answers.latest()))
-                .child(panel.answers.map(places, ground.width)),
+                .child(panel.answers.map(places, context.width)),
         );
     tag!(section, class: "cdn-edge", "aria-labelledby": "cdn-edge-title",
         "data-edge": if panel.uses_worker { "worker" } else { "companion" })
@@ -56,7 +56,7 @@ pub fn panel(panel: &Panel, ground: &PanelContext, on: &Callback<Input>) -> Html
 }
 
 /// Which edge this is.
-fn whereabouts(panel: &Panel, ground: &PanelContext) -> String {
+fn edge_description(panel: &Panel, context: &PanelContext) -> String {
     match (panel.companion(), &panel.about) {
         (Some(About { address, origin, .. }), _) => {
             let origin = origin.as_deref().unwrap_or("a demo origin");
@@ -65,7 +65,7 @@ fn whereabouts(panel: &Panel, ground: &PanelContext) -> String {
         (None, about) => {
             let why = match about {
                 Some(_) => "",
-                None if ground.has_companion => ", because the server runs without --edge",
+                None if context.has_companion => ", because the server runs without --edge",
                 None => ", because no Faultline server runs",
             };
             format!("It is a service worker in this browser, with a demo origin{why}.")
@@ -82,10 +82,10 @@ fn button(label: &'static str, input: Input, on: &Callback<Input>) -> Tag {
 }
 
 fn entry(label: &'static str, field: Tag, on: &Callback<Input>, input: fn(String) -> Input) -> Tag {
-    let hear = on.reform(move |event: InputEvent| {
+    let on_change = on.reform(move |event: InputEvent| {
         input(event.target_unchecked_into::<HtmlInputElement>().value())
     });
-    tag!(label, class: "cdn-choice").child(tag!(span).text(label)).child(field.typed(hear))
+    tag!(label, class: "cdn-choice").child(tag!(span).text(label)).child(field.typed(on_change))
 }
 
 fn checkbox(label: &'static str, is_on: bool, on: Callback<bool>) -> Tag {
@@ -132,7 +132,7 @@ fn request(panel: &Panel, on: &Callback<Input>) -> Tag {
             .child(choice("Cache-Control", lifetimes, panel.lifetime, on.reform(Input::Lifetime)))
             .children((0..SWITCHES.len()).map(switch))
     });
-    let next = panel.foresee().map(|it| ["The lab’s rules predict ", &foretold(it), "."].concat());
+    let next = panel.predict().map(|it| ["The lab’s rules predict ", &describe(it), "."].concat());
     tag!(div)
         .child(switches.unwrap_or_else(|| tag!(div, hidden: true)))
         .child(choice(

@@ -1,6 +1,6 @@
 //! The headers of a response that concern a cache, each with its meaning.
 
-use super::answers::Answer;
+use super::answers::EdgeResponse;
 use super::cache_status::{CacheStatus, Outcome};
 use http_cache::policy::{Exchange, Refusal, Request, Response, Rules, keep};
 use http_cache::reasons::{CACHE_CONTROL, deciding};
@@ -21,7 +21,7 @@ const NAMES: [&str; 10] = [
     "Set-Cookie",
 ];
 
-pub fn draw(answer: Option<&Answer>) -> Tag {
+pub fn draw(answer: Option<&EdgeResponse>) -> Tag {
     let row = |name: &'static str| {
         let answer = answer?;
         let value = answer.field(name)?;
@@ -33,16 +33,18 @@ pub fn draw(answer: Option<&Answer>) -> Tag {
     tag!(dl, class: "cdn-headers", hidden: rows.is_empty()).children(rows)
 }
 
-fn meaning(name: &str, value: &str, answer: &Answer) -> String {
+fn meaning(name: &str, value: &str, answer: &EdgeResponse) -> String {
     let (decides, _) = deciding(&answer.fields);
     let meaning = match name {
         "Cache-Status" => {
-            let told = CacheStatus::of(value);
-            match told.outcome() {
+            let parsed = CacheStatus::of(value);
+            match parsed.outcome() {
                 Outcome::Hit => "The edge had a fresh copy. “ttl” is its seconds left.",
                 Outcome::Stale => "The edge served a copy that is no longer fresh.",
                 Outcome::Revalidated => "The origin answered 304: the copy is still right.",
-                Outcome::Miss if told.has_copy() => "The edge asked the origin, and stored a copy.",
+                Outcome::Miss if parsed.has_copy() => {
+                    "The edge asked the origin, and stored a copy."
+                }
                 Outcome::Miss => "The edge asked the origin, and stored nothing.",
                 Outcome::Failed => "The edge got no response from the origin.",
             }
@@ -102,8 +104,10 @@ mod tests {
     /// The meaning of each of these lines of a response.
     fn meanings(lines: &[&str]) -> Vec<String> {
         let field = |line: &&str| line.split_once(": ").map(|(a, b)| (a.to_owned(), b.to_owned()));
-        let answer =
-            Answer { fields: lines.iter().filter_map(field).collect(), ..Answer::default() };
+        let answer = EdgeResponse {
+            fields: lines.iter().filter_map(field).collect(),
+            ..EdgeResponse::default()
+        };
         answer.fields.iter().map(|(name, value)| meaning(name, value, &answer)).collect()
     }
 

@@ -3,7 +3,7 @@
 use kernel::Span;
 use lab_kit::measure::numbers::measured_duration;
 
-use super::answers::Answer;
+use super::answers::EdgeResponse;
 use super::cache_status::{CacheStatus, Outcome};
 use crate::cdn::message::{CacheOutcome, Version};
 use crate::cdn::view::observed::{Instead, Observed, READER, Shelf, UNKNOWN};
@@ -41,20 +41,20 @@ pub struct Knowledge {
 
 impl Knowledge {
     /// Learns from an answer. Returns whether it is older than the origin's version.
-    pub fn learn(&mut self, answer: &Answer, now_ms: f64) -> bool {
-        self.turn_to(answer.address.split('?').next().unwrap_or_default());
+    pub fn learn(&mut self, answer: &EdgeResponse, now_ms: f64) -> bool {
+        self.select_path(answer.address.split('?').next().unwrap_or_default());
         let cache_status = answer.cache_status();
-        let told = CacheStatus::of(&cache_status);
+        let parsed = CacheStatus::of(&cache_status);
         let version = answer.version.filter(|_| answer.has_file());
-        self.note(version);
+        self.record_version(version);
         self.instead = (!answer.has_file()).then_some(Instead::Status(answer.status));
         self.has_file |= answer.has_file();
         // A cached 404 says nothing about what the origin has now.
-        if self.instead.is_some_and(Instead::is_not_found) && !told.is_hit() {
+        if self.instead.is_some_and(Instead::is_not_found) && !parsed.is_hit() {
             self.has_file = false;
             self.newest.retain(|(path, _)| *path != self.path);
         }
-        let how = match told.outcome() {
+        let how = match parsed.outcome() {
             Outcome::Hit => Some(CacheOutcome::Hit),
             Outcome::Stale => Some(CacheOutcome::Stale),
             Outcome::Revalidated => Some(CacheOutcome::Revalidated),
@@ -63,7 +63,7 @@ impl Knowledge {
         };
         let old = version.zip(self.newest()).filter(|(got, newest)| got < newest);
         let content = self.content(version.unwrap_or(UNKNOWN));
-        let left_ms = told.left_s().or(answer.fresh_s).unwrap_or(0).max(0) * 1_000;
+        let left_ms = parsed.left_s().or(answer.fresh_s).unwrap_or(0).max(0) * 1_000;
         let age_ms = answer
             .field("age")
             .and_then(|age| age.parse::<i64>().ok())
@@ -71,9 +71,11 @@ impl Knowledge {
             .saturating_mul(1_000);
         let shelf = match how {
             None => Shelf::Bare("unknown"),
-            Some(CacheOutcome::Stale) if told.is_hit() => Shelf::Bare("renews"),
-            _ if told.has_copy() && !answer.has_file() => Shelf::Status(answer.status),
-            _ if told.has_copy() => Shelf::Copy(content, (left_ms, left_ms.saturating_add(age_ms))),
+            Some(CacheOutcome::Stale) if parsed.is_hit() => Shelf::Bare("renews"),
+            _ if parsed.has_copy() && !answer.has_file() => Shelf::Status(answer.status),
+            _ if parsed.has_copy() => {
+                Shelf::Copy(content, (left_ms, left_ms.saturating_add(age_ms)))
+            }
             _ => Shelf::Bare("no copy"),
         };
         let is_error = how.is_none() || answer.status >= 400;
@@ -111,8 +113,8 @@ impl Knowledge {
 
     /// The origin has a new version of a path.
     pub fn published(&mut self, path: &str, version: Option<Version>) {
-        self.turn_to(path);
-        self.note(version);
+        self.select_path(path);
+        self.record_version(version);
         self.sentence = None;
     }
 
@@ -151,7 +153,7 @@ impl Knowledge {
     }
 
     /// How a response was served and how long it took. A hit is compared with the latest miss.
-    fn timed(&self, how: Option<CacheOutcome>, answer: &Answer) -> String {
+    fn timed(&self, how: Option<CacheOutcome>, answer: &EdgeResponse) -> String {
         let miss =
             self.answers.iter().rfind(|answer| matches!(answer.got, Some((_, CacheOutcome::Miss))));
         let took = measured_duration(answer.took_ms);
@@ -181,7 +183,7 @@ impl Knowledge {
     }
 
     /// Selects a path, and forgets what was known only about the previous one.
-    fn turn_to(&mut self, path: &str) {
+    fn select_path(&mut self, path: &str) {
         if self.path != path {
             (self.path, self.shelf, self.answers) = (path.to_owned(), None, Vec::new());
             (self.has_file, self.instead) = (false, None);
@@ -192,7 +194,7 @@ impl Knowledge {
         self.newest.iter().find(|(path, _)| *path == self.path).map(|(_, version)| *version)
     }
 
-    fn note(&mut self, version: Option<Version>) {
+    fn record_version(&mut self, version: Option<Version>) {
         if let Some(newest) = version.max(self.newest()) {
             self.newest.retain(|(path, _)| *path != self.path);
             self.newest.push((self.path.clone(), newest));
@@ -211,21 +213,21 @@ mod tests {
 
     const HIT: &str = "edge; hit; ttl=8";
 
-    fn answer(path: &str, cache_status: &str, version: Option<Version>) -> Answer {
-        Answer {
+    fn answer(path: &str, cache_status: &str, version: Option<Version>) -> EdgeResponse {
+        EdgeResponse {
             address: [path, "?etag=1"].concat(),
             status: 200,
             fields: vec![("Age".into(), "2".into()), ("cache-status".into(), cache_status.into())],
             took_ms: 3.0,
             version,
-            ..Answer::default()
+            ..EdgeResponse::default()
         }
     }
 
     #[test]
     fn a_status_other_than_success_leads_the_sentence() {
         let mut known = Knowledge::default();
-        known.learn(&Answer { status: 404, ..answer("/a", "edge; fwd=uri-miss", None) }, 0.0);
+        known.learn(&EdgeResponse { status: 404, ..answer("/a", "edge; fwd=uri-miss", None) }, 0.0);
         assert!(known.sentence().starts_with("Status 404: "), "{}", known.sentence());
     }
 
@@ -262,7 +264,7 @@ mod tests {
         for status in [301, 403, 404, 410, 500, 503] {
             for cache_status in ["edge; fwd=uri-miss", "edge; fwd=uri-miss; stored", HIT] {
                 let mut known = Knowledge::default();
-                known.learn(&Answer { status, ..answer("/a", cache_status, Some(0)) }, 0.0);
+                known.learn(&EdgeResponse { status, ..answer("/a", cache_status, Some(0)) }, 0.0);
                 let Observed { original, shelf, instead, .. } = known.observed(["", ""], 0.0);
                 assert_eq!((original, instead), (None, Some(Instead::Status(status))));
                 assert!(!matches!(shelf, Shelf::Copy(..)), "{status}, {cache_status}");
@@ -277,7 +279,7 @@ mod tests {
         known.lost();
         assert_eq!(known.observed(["", ""], 0.0).instead, Some(Instead::Nothing));
         for (status, original) in [(503, Some(known.content(0))), (404, None)] {
-            known.learn(&Answer { status, ..answer("/a", "edge; fwd=stale", None) }, 0.0);
+            known.learn(&EdgeResponse { status, ..answer("/a", "edge; fwd=stale", None) }, 0.0);
             assert_eq!(known.observed(["", ""], 0.0).original, original);
         }
     }

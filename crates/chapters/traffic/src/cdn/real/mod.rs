@@ -32,9 +32,9 @@ const STYLE: &str = concat!(include_str!("style.css"), include_str!("log/style.c
 /// The languages of a reader.
 const LANGUAGES: [&str; 2] = ["en", "fr"];
 
-fn panel(ground: &PanelContext) -> Html {
+fn panel(context: &PanelContext) -> Html {
     tag!(div, class: "cdn-real")
-        .child(html!(<panel::Panel ground={ground.clone()} />))
-        .child(html!(<log::Panel ground={ground.clone()} />))
+        .child(html!(<panel::Panel context={context.clone()} />))
+        .child(html!(<log::Panel context={context.clone()} />))
         .into()
 }

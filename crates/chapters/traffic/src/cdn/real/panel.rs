@@ -5,11 +5,11 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::ServiceWorkerRegistration;
 use yew::prelude::*;
 
-use super::answers::{Answer, Answers, Done};
+use super::answers::{ActionResult, EdgeResponse, ResponseLog};
 use super::cache_status::CacheStatus;
 use super::companion::{self, Events};
-use super::prediction::{Asked, Prediction, Predictor};
-use super::words::judged;
+use super::prediction::{PageRequest, Prediction, Predictor};
+use super::words::compare;
 use super::{LANGUAGES, draw, target, worker};
 use crate::cdn::message::Version;
 use http_cache::protocol::{About, Happened};
@@ -43,7 +43,7 @@ pub const SWITCHES: [(&str, &str); 4] = [
 
 #[derive(Properties, PartialEq)]
 pub struct PanelProps {
-    pub ground: PanelContext,
+    pub context: PanelContext,
 }
 
 /// What a user does.
@@ -75,7 +75,7 @@ pub enum PanelMsg {
     /// The result of starting the browser's edge for this input.
     Started(Input, Result<ServiceWorkerRegistration, String>),
     /// The response to a request, which the rules had predicted.
-    Answered(Asked, Prediction, Result<Answer, String>),
+    Answered(PageRequest, Prediction, Result<EdgeResponse, String>),
     /// The result of publishing a new version of a path.
     Published(String, Result<Option<Version>, String>),
     Purged(Result<(), String>),
@@ -101,14 +101,14 @@ pub struct Panel {
     /// As it is typed.
     pub path: String,
     pub token: String,
-    pub answers: Answers,
+    pub answers: ResponseLog,
     /// The requests at the companion's edge, the latest last, each with its number.
     pub events: Vec<(u32, Happened)>,
     /// The confirmation of the latest action, or its error.
-    pub done: Done,
+    pub done: ActionResult,
     /// Whether the companion was asked for its edge.
     is_asked: bool,
-    foresight: Predictor,
+    predictor: Predictor,
     count: u32,
     _listening: Option<Events>,
     _tick: Interval,
@@ -135,27 +135,27 @@ impl Component for Panel {
             language: 0,
             path: demo_path(),
             token: String::new(),
-            answers: Answers::default(),
+            answers: ResponseLog::default(),
             events: Vec::new(),
             done: None,
             is_asked: false,
-            foresight: Predictor::default(),
+            predictor: Predictor::default(),
             count: 0,
             _listening: None,
             _tick: Interval::new(1_000, move || tick.emit(())),
         };
-        panel.look(ctx);
+        panel.discover_edge(ctx);
         panel
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _old: &PanelProps) -> bool {
-        self.look(ctx);
+        self.discover_edge(ctx);
         true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: PanelMsg) -> bool {
         match msg {
-            PanelMsg::Input(input) => self.take(ctx, input),
+            PanelMsg::Input(input) => self.on_input(ctx, input),
             PanelMsg::About(Ok(about)) => {
                 self._listening = Events::listen(ctx.link().callback(PanelMsg::Happened));
                 self.about = Some(about);
@@ -170,19 +170,21 @@ impl Component for Panel {
             }
             PanelMsg::Started(input, Ok(worker)) => {
                 (self.worker, self.answers.known.is_waiting) = (Some(worker), false);
-                self.take(ctx, input);
+                self.on_input(ctx, input);
             }
             PanelMsg::Started(_, Err(why)) => {
                 self.fail(["The edge did not start: ", &why].concat())
             }
-            PanelMsg::Answered(asked, foreseen, Ok(answer)) => self.came(&asked, foreseen, answer),
+            PanelMsg::Answered(request, predicted, Ok(answer)) => {
+                self.on_response(&request, predicted, answer)
+            }
             PanelMsg::Published(path, Ok(version)) => {
                 self.answers.known.published(&path, version);
                 self.done = Some(Ok("A new version is published, and no cache knows of it."));
             }
             PanelMsg::Purged(Ok(())) => {
                 self.answers.known.purged();
-                self.foresight.forget(now_ms() as i64);
+                self.predictor.forget(now_ms() as i64);
                 self.done = Some(Ok("The edge is empty."));
             }
             PanelMsg::Answered(.., Err(why)) => {
@@ -195,13 +197,13 @@ impl Component for Panel {
                 self.events.drain(..self.events.len().saturating_sub(SHOWN_MAX - 1));
                 self.events.push((number, happened));
             }
-            PanelMsg::Tick => return ctx.props().ground.is_shown,
+            PanelMsg::Tick => return ctx.props().context.is_shown,
         }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        draw::panel(self, &ctx.props().ground, &ctx.link().callback(PanelMsg::Input))
+        draw::panel(self, &ctx.props().context, &ctx.link().callback(PanelMsg::Input))
     }
 }
 
@@ -212,8 +214,8 @@ fn demo_path() -> String {
 
 impl Panel {
     /// Asks for the companion's edge as soon as it is known that a companion serves the page.
-    fn look(&mut self, ctx: &Context<Self>) {
-        if ctx.props().ground.has_companion && !std::mem::replace(&mut self.is_asked, true) {
+    fn discover_edge(&mut self, ctx: &Context<Self>) {
+        if ctx.props().context.has_companion && !std::mem::replace(&mut self.is_asked, true) {
             companion::about(ctx.link().callback(PanelMsg::About));
         }
     }
@@ -228,7 +230,7 @@ impl Panel {
         self.companion()?.origin.as_deref()
     }
 
-    /// The path to request, with all that the demo origin is to do. A query that was typed takes the place of that.
+    /// The path to request, with the demo origin's switches as its query. A query that was typed replaces them.
     ///
     /// # Errors
     /// The site of a URL that this edge does not serve.
@@ -252,22 +254,22 @@ impl Panel {
     }
 
     /// A request of this moment.
-    fn request(&self, address: String) -> Asked {
+    fn request(&self, address: String) -> PageRequest {
         let fields = vec![("accept-language".to_owned(), LANGUAGES[self.language].to_owned())];
-        Asked { address, fields, at_ms: now_ms() as i64 }
+        PageRequest { address, fields, at_ms: now_ms() as i64 }
     }
 
     /// What the rules predict for the next request.
-    pub fn foresee(&self) -> Option<Prediction> {
-        Some(self.foresight.foresee(&self.request(self.address().ok()?)))
+    pub fn predict(&self) -> Option<Prediction> {
+        Some(self.predictor.predict(&self.request(self.address().ok()?)))
     }
 
     /// Turns to the other edge, of which nothing is known yet.
     fn switch_to(&mut self, uses_worker: bool) {
         let was_own = self.own_origin().is_some();
         self.uses_worker = uses_worker;
-        (self.answers, self.foresight, self.done) = Default::default();
-        self.foresight.rules = self.companion().map(|about| about.rules).unwrap_or_default();
+        (self.answers, self.predictor, self.done) = Default::default();
+        self.predictor.rules = self.companion().map(|about| about.rules).unwrap_or_default();
         match (was_own, self.own_origin().is_some()) {
             (false, true) => self.path = "/".to_owned(),
             (true, false) => self.path = demo_path(),
@@ -279,7 +281,7 @@ impl Panel {
         (self.done, self.answers.known.is_waiting) = (Some(Err(why)), false);
     }
 
-    fn take(&mut self, ctx: &Context<Self>, input: Input) {
+    fn on_input(&mut self, ctx: &Context<Self>, input: Input) {
         match input {
             Input::Lifetime(lifetime) => self.lifetime = lifetime % LIFETIMES.len(),
             Input::Switch(nth, is_on) => self.switches[nth] = is_on,
@@ -323,14 +325,14 @@ impl Panel {
 
     fn fetch(&mut self, ctx: &Context<Self>, address: String) {
         self.answers.known.is_waiting = true;
-        let asked = self.request(address);
+        let request = self.request(address);
         // Switches may be turned before the edge answers.
-        let (foreseen, sent) = (self.foresight.foresee(&asked), asked.clone());
+        let (predicted, sent) = (self.predictor.predict(&request), request.clone());
         let on =
-            ctx.link().callback(move |answer| PanelMsg::Answered(sent.clone(), foreseen, answer));
+            ctx.link().callback(move |answer| PanelMsg::Answered(sent.clone(), predicted, answer));
         match self.worker_in_use() {
-            Some(worker) => worker::fetch(worker, &asked, on),
-            None => companion::fetch(&asked, on),
+            Some(worker) => worker::fetch(worker, &request, on),
+            None => companion::fetch(&request, on),
         }
     }
 
@@ -350,18 +352,22 @@ impl Panel {
         }
     }
 
-    fn came(&mut self, asked: &Asked, foreseen: Prediction, answer: Answer) {
-        self.foresight.learn(asked, (answer.status, &answer.fields), answer.took_ms.ceil() as i64);
+    fn on_response(&mut self, request: &PageRequest, predicted: Prediction, answer: EdgeResponse) {
+        self.predictor.learn(
+            request,
+            (answer.status, &answer.fields),
+            answer.took_ms.ceil() as i64,
+        );
         (self.count, self.done) = (self.count + 1, None);
-        let fresh_s = match self.foresight.foresee(&self.request(asked.address.clone())) {
+        let fresh_s = match self.predictor.predict(&self.request(request.address.clone())) {
             Prediction::Hit(left_s) => Some(left_s),
             _ => None,
         };
-        self.answers.push(Answer {
+        self.answers.push(EdgeResponse {
             number: self.count,
             fresh_s,
-            remark: judged(foreseen, CacheStatus::of(&answer.cache_status()).outcome()),
-            version: answer.version.filter(|_| self.is_demo(&asked.address)),
+            remark: compare(predicted, CacheStatus::of(&answer.cache_status()).outcome()),
+            version: answer.version.filter(|_| self.is_demo(&request.address)),
             ..answer
         });
     }

@@ -11,11 +11,11 @@ type Fields = Vec<(String, String)>;
 
 /// `Age` and `Date` have whole seconds. So two hits on one stored response may disagree by this many milliseconds about
 /// when its age was zero.
-const BLUR_MS: i64 = 2_000;
+const AGE_TOLERANCE_MS: i64 = 2_000;
 
 /// A request of the page.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Asked {
+pub struct PageRequest {
     /// Path and query.
     pub address: String,
     /// Its header fields.
@@ -68,14 +68,14 @@ pub enum Prediction {
 
 impl Predictor {
     /// Predicts the response to a request.
-    pub fn foresee(&self, asked: &Asked) -> Prediction {
-        match self.find(asked) {
+    pub fn predict(&self, request: &PageRequest) -> Prediction {
+        match self.find(request) {
             None => Prediction::Miss,
             Some(Stored { kept: Err(why), .. }) => Prediction::NotKept(why),
-            Some(stored) if asked.at_ms < stored.renewed_ms => Prediction::Revalidating,
+            Some(stored) if request.at_ms < stored.renewed_ms => Prediction::Revalidating,
             Some(Stored { kept: Ok(terms), .. }) => {
-                match terms.reuse(&RequestDirectives::default(), asked.at_ms) {
-                    Reuse::Fresh => Prediction::Hit(terms.left_s(asked.at_ms)),
+                match terms.reuse(&RequestDirectives::default(), request.at_ms) {
+                    Reuse::Fresh => Prediction::Hit(terms.left_s(request.at_ms)),
                     Reuse::Revalidating | Reuse::Stale => Prediction::Revalidating,
                     Reuse::Validate => Prediction::Validate,
                 }
@@ -83,51 +83,52 @@ impl Predictor {
         }
     }
 
-    fn find(&self, asked: &Asked) -> Option<Stored> {
+    fn find(&self, request: &PageRequest) -> Option<Stored> {
         let is_for = |known: &&Known| {
-            known.address == asked.address
-                && known.variant == vary::variant(&asked.fields, &known.names)
+            known.address == request.address
+                && known.variant == vary::variant(&request.fields, &known.names)
         };
         self.known.iter().find(is_for).map(|known| known.stored)
     }
 
     /// Learns from a response that took `took_ms` milliseconds.
-    pub fn learn(&mut self, asked: &Asked, (status, answer): (u16, &Fields), took_ms: i64) {
+    pub fn learn(&mut self, request: &PageRequest, (status, answer): (u16, &Fields), took_ms: i64) {
         // The edge keeps nothing that was under way when it was purged.
-        if asked.at_ms < self.purged_ms {
+        if request.at_ms < self.purged_ms {
             return;
         }
         let cache_status = answer.first("cache-status").unwrap_or_default();
         let cache_status = String::from_utf8_lossy(cache_status);
-        let told = CacheStatus::of(&cache_status);
-        let is_hit = told.is_hit();
+        let parsed = CacheStatus::of(&cache_status);
+        let is_hit = parsed.is_hit();
         // A stale hit makes the edge refresh its copy. The new copy's age counts from this request.
-        let is_renewed = is_hit && told.outcome() == Outcome::Stale;
-        let tells_age = |name: &str| matches!(name, "age" | "date");
+        let is_renewed = is_hit && parsed.outcome() == Outcome::Stale;
+        let is_age_header = |name: &str| matches!(name, "age" | "date");
         let mut answer = answer.clone();
-        answer.retain(|(name, _)| !is_renewed || !tells_age(name));
+        answer.retain(|(name, _)| !is_renewed || !is_age_header(name));
 
-        let request = Request { method: "GET", path: &asked.address, fields: &asked.fields };
+        let http_request =
+            Request { method: "GET", path: &request.address, fields: &request.fields };
         let response = Response { status, fields: &answer };
         // `Date` comes from another machine's clock, so it is ignored. The edge has already included it in `Age`.
-        let exchange = Exchange { calendar_ms: 0, ..Exchange::at(asked.at_ms) };
-        let kept = keep(&self.rules, &request, &response, exchange);
-        let before = self.find(asked);
-        if is_hit && before.is_some_and(|before| before.is_known(asked, kept)) {
+        let exchange = Exchange { calendar_ms: 0, ..Exchange::at(request.at_ms) };
+        let kept = keep(&self.rules, &http_request, &response, exchange);
+        let before = self.find(request);
+        if is_hit && before.is_some_and(|before| before.is_known(request, kept)) {
             return;
         }
         let origin_ms = match before {
             Some(before) if is_hit => before.origin_ms,
             _ => took_ms,
         };
-        let renewed_ms = if is_renewed { asked.at_ms + origin_ms } else { 0 };
+        let renewed_ms = if is_renewed { request.at_ms + origin_ms } else { 0 };
         let stored = Stored { kept, origin_ms, renewed_ms };
         let names = vary::names(&answer);
-        let variant = vary::variant(&asked.fields, &names);
+        let variant = vary::variant(&request.fields, &names);
         self.known.retain(|known| {
-            known.address != asked.address || (known.names == names && known.variant != variant)
+            known.address != request.address || (known.names == names && known.variant != variant)
         });
-        self.known.push(Known { address: asked.address.clone(), names, variant, stored });
+        self.known.push(Known { address: request.address.clone(), names, variant, stored });
     }
 
     /// Everything was purged, at an instant in milliseconds.
@@ -139,9 +140,9 @@ impl Predictor {
 
 impl Stored {
     /// Whether a hit gives no new information: the copy is already being refreshed, or its age is as expected.
-    fn is_known(&self, asked: &Asked, kept: Result<Terms, Refusal>) -> bool {
-        let is_same = |old: Terms, new: Terms| (old.born_ms - new.born_ms).abs() < BLUR_MS;
-        asked.at_ms < self.renewed_ms
+    fn is_known(&self, request: &PageRequest, kept: Result<Terms, Refusal>) -> bool {
+        let is_same = |old: Terms, new: Terms| (old.born_ms - new.born_ms).abs() < AGE_TOLERANCE_MS;
+        request.at_ms < self.renewed_ms
             || matches!((self.kept, kept), (Ok(old), Ok(new)) if is_same(old, new))
     }
 }
@@ -154,81 +155,85 @@ mod tests {
         pairs.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect()
     }
 
-    fn asked(language: &str, at_ms: i64) -> Asked {
-        Asked { address: "/a".to_owned(), fields: fields(&[("accept-language", language)]), at_ms }
+    fn request(language: &str, at_ms: i64) -> PageRequest {
+        PageRequest {
+            address: "/a".to_owned(),
+            fields: fields(&[("accept-language", language)]),
+            at_ms,
+        }
     }
 
     #[test]
-    fn what_was_stored_is_foreseen_for_whom_it_is() {
-        let mut foresight = Predictor::default();
-        assert_eq!(foresight.foresee(&asked("fr", 0)), Prediction::Miss);
+    fn a_stored_response_is_predicted_only_for_its_variant() {
+        let mut predictor = Predictor::default();
+        assert_eq!(predictor.predict(&request("fr", 0)), Prediction::Miss);
         let kept = fields(&[("cache-control", "max-age=5"), ("vary", "accept-language")]);
-        foresight.learn(&asked("fr", 0), (200, &kept), 0);
-        assert_eq!(foresight.foresee(&asked("fr", 2_000)), Prediction::Hit(3));
-        assert_eq!(foresight.foresee(&asked("de", 2_000)), Prediction::Miss);
-        assert_eq!(foresight.foresee(&asked("fr", 6_000)), Prediction::Validate);
+        predictor.learn(&request("fr", 0), (200, &kept), 0);
+        assert_eq!(predictor.predict(&request("fr", 2_000)), Prediction::Hit(3));
+        assert_eq!(predictor.predict(&request("de", 2_000)), Prediction::Miss);
+        assert_eq!(predictor.predict(&request("fr", 6_000)), Prediction::Validate);
         let private = fields(&[("cache-control", "private")]);
-        foresight.learn(&asked("fr", 6_000), (200, &private), 0);
-        assert_eq!(foresight.foresee(&asked("fr", 6_000)), Prediction::NotKept(Refusal::Private));
+        predictor.learn(&request("fr", 6_000), (200, &private), 0);
+        assert_eq!(predictor.predict(&request("fr", 6_000)), Prediction::NotKept(Refusal::Private));
     }
 
     #[test]
-    fn what_was_stale_is_foreseen_as_renewed_once_the_origin_has_answered() {
-        let mut foresight = Predictor::default();
+    fn a_stale_copy_is_predicted_fresh_once_the_origin_has_answered() {
+        let mut predictor = Predictor::default();
         let answer = |cache_status, age| {
             let control = "max-age=10, stale-while-revalidate=60";
             fields(&[("cache-control", control), ("age", age), ("cache-status", cache_status)])
         };
-        foresight.learn(&asked("fr", 0), (200, &answer("near; fwd=uri-miss; stored", "0")), 500);
-        assert_eq!(foresight.foresee(&asked("fr", 20_000)), Prediction::Revalidating);
+        predictor.learn(&request("fr", 0), (200, &answer("near; fwd=uri-miss; stored", "0")), 500);
+        assert_eq!(predictor.predict(&request("fr", 20_000)), Prediction::Revalidating);
         let stale = answer("near; hit; ttl=-10; detail=stale-while-revalidate", "20");
-        foresight.learn(&asked("fr", 20_000), (200, &stale), 1);
+        predictor.learn(&request("fr", 20_000), (200, &stale), 1);
         // It is asked for again while the origin, which takes half a second, is still at it.
-        assert_eq!(foresight.foresee(&asked("fr", 20_300)), Prediction::Revalidating);
-        foresight.learn(&asked("fr", 20_300), (200, &stale), 1);
-        assert_eq!(foresight.foresee(&asked("fr", 20_600)), Prediction::Hit(10));
+        assert_eq!(predictor.predict(&request("fr", 20_300)), Prediction::Revalidating);
+        predictor.learn(&request("fr", 20_300), (200, &stale), 1);
+        assert_eq!(predictor.predict(&request("fr", 20_600)), Prediction::Hit(10));
     }
 
     #[test]
     fn a_hit_of_whole_seconds_makes_nothing_younger() {
-        let mut foresight = Predictor::default();
+        let mut predictor = Predictor::default();
         let answer = |cache_status, age| {
             fields(&[("cache-control", "max-age=10"), ("age", age), ("cache-status", cache_status)])
         };
-        foresight.learn(&asked("fr", 0), (200, &answer("near; fwd=uri-miss; stored", "0")), 0);
-        foresight.learn(&asked("fr", 4_900), (200, &answer("near; hit; ttl=5", "4")), 0);
-        assert_eq!(foresight.foresee(&asked("fr", 10_500)), Prediction::Validate);
+        predictor.learn(&request("fr", 0), (200, &answer("near; fwd=uri-miss; stored", "0")), 0);
+        predictor.learn(&request("fr", 4_900), (200, &answer("near; hit; ttl=5", "4")), 0);
+        assert_eq!(predictor.predict(&request("fr", 10_500)), Prediction::Validate);
         // Another client has caused a new fetch.
-        foresight.learn(&asked("fr", 15_000), (200, &answer("near; hit; ttl=9", "1")), 0);
-        assert_eq!(foresight.foresee(&asked("fr", 20_000)), Prediction::Hit(4));
+        predictor.learn(&request("fr", 15_000), (200, &answer("near; hit; ttl=9", "1")), 0);
+        assert_eq!(predictor.predict(&request("fr", 20_000)), Prediction::Hit(4));
     }
 
     #[test]
     fn a_clock_that_is_ahead_makes_nothing_older() {
-        let mut foresight = Predictor::default();
+        let mut predictor = Predictor::default();
         let date = ("date", "Sun, 06 Nov 1994 08:49:37 GMT");
         let kept = fields(&[date, ("cache-control", "max-age=5")]);
         let ahead_ms = 784_111_777_000 + 60_000;
-        foresight.learn(&asked("fr", ahead_ms), (200, &kept), 0);
-        assert_eq!(foresight.foresee(&asked("fr", ahead_ms + 2_000)), Prediction::Hit(3));
+        predictor.learn(&request("fr", ahead_ms), (200, &kept), 0);
+        assert_eq!(predictor.predict(&request("fr", ahead_ms + 2_000)), Prediction::Hit(3));
     }
 
     #[test]
     fn the_edges_own_rules_count() {
-        let mut foresight = Predictor::default();
-        foresight.rules.negative_s = 60;
-        foresight.learn(&asked("fr", 0), (404, &fields(&[])), 0);
-        assert_eq!(foresight.foresee(&asked("fr", 20_000)), Prediction::Hit(40));
+        let mut predictor = Predictor::default();
+        predictor.rules.negative_s = 60;
+        predictor.learn(&request("fr", 0), (404, &fields(&[])), 0);
+        assert_eq!(predictor.predict(&request("fr", 20_000)), Prediction::Hit(40));
     }
 
     #[test]
     fn a_purge_takes_what_was_under_way_too() {
-        let mut foresight = Predictor::default();
+        let mut predictor = Predictor::default();
         let kept = fields(&[("cache-control", "max-age=5")]);
-        foresight.learn(&asked("fr", 0), (200, &kept), 0);
-        foresight.forget(1_000);
-        assert_eq!(foresight.foresee(&asked("fr", 1_000)), Prediction::Miss);
-        foresight.learn(&asked("fr", 900), (200, &kept), 500);
-        assert_eq!(foresight.foresee(&asked("fr", 1_500)), Prediction::Miss);
+        predictor.learn(&request("fr", 0), (200, &kept), 0);
+        predictor.forget(1_000);
+        assert_eq!(predictor.predict(&request("fr", 1_000)), Prediction::Miss);
+        predictor.learn(&request("fr", 900), (200, &kept), 500);
+        assert_eq!(predictor.predict(&request("fr", 1_500)), Prediction::Miss);
     }
 }

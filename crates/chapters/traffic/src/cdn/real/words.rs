@@ -5,8 +5,8 @@ use super::prediction::Prediction;
 use http_cache::policy::Refusal;
 
 /// What the rules predict for the next response.
-pub fn foretold(foreseen: Prediction) -> String {
-    match foreseen {
+pub fn describe(predicted: Prediction) -> String {
+    match predicted {
         Prediction::Hit(left) => ["a hit, fresh for another ", &left.to_string(), " s"].concat(),
         Prediction::Miss => "a miss, unless another client has asked before".to_owned(),
         Prediction::NotKept(Refusal::Useless) => {
@@ -25,8 +25,8 @@ pub fn foretold(foreseen: Prediction) -> String {
 }
 
 /// Says whether the outcome was as predicted, and if not, what the prediction was.
-pub fn judged(foreseen: Prediction, outcome: Outcome) -> &'static str {
-    match (foreseen, outcome) {
+pub fn compare(predicted: Prediction, outcome: Outcome) -> &'static str {
+    match (predicted, outcome) {
         (Prediction::Hit(_), Outcome::Hit)
         | (Prediction::Miss | Prediction::NotKept(_), Outcome::Miss)
         | (Prediction::Revalidating, Outcome::Stale)

@@ -12,9 +12,9 @@ use web_sys::{
 };
 use yew::Callback;
 
-use super::answers::Answer;
+use super::answers::EdgeResponse;
 use super::knowledge;
-use super::prediction::Asked;
+use super::prediction::PageRequest;
 use crate::cdn::message::Version;
 
 const SCRIPT: &str = "edge.js";
@@ -72,7 +72,7 @@ pub async fn start() -> Result<ServiceWorkerRegistration, String> {
     let options = RegistrationOptions::new();
     options.set_scope(FOLDER);
     let started = JsFuture::from(container.register_with_options(SCRIPT, &options)).await;
-    let worker = started.map_err(|why| said(&why))?.unchecked_into();
+    let worker = started.map_err(|why| error_message(&why))?.unchecked_into();
     ready(&worker).await?;
     Ok(worker)
 }
@@ -110,7 +110,7 @@ pub async fn remove(worker: &ServiceWorkerRegistration) {
 pub async fn purge(worker: &ServiceWorkerRegistration) -> Result<(), String> {
     let stores = stores().ok_or("this browser keeps no responses here")?;
     let deleted = JsFuture::from(stores.delete(&name(STORES[0], worker))).await;
-    deleted.map(drop).map_err(|why| said(&why))
+    deleted.map(drop).map_err(|why| error_message(&why))
 }
 
 /// A worker's own store among those of the host, which may have several releases of the site.
@@ -142,14 +142,14 @@ pub fn set_offline(worker: &ServiceWorkerRegistration, is_offline: bool) {
 /// Sends a request through the worker. It answers as it answers a page in its folder.
 pub fn fetch(
     worker: &ServiceWorkerRegistration,
-    asked: &Asked,
-    on: Callback<Result<Answer, String>>,
+    request: &PageRequest,
+    on: Callback<Result<EdgeResponse, String>>,
 ) {
     let pair = |(name, value): &(String, String)| Array::of2(&name.into(), &value.into());
-    let fields: Array = asked.fields.iter().map(pair).collect();
-    let what = [("address", within_folder(&asked.address).into()), ("fields", fields.into())];
-    let (address, hear) = (asked.address.clone(), on.clone());
-    if let Err(why) = say(worker, &what, move |told| hear.emit(read(address, &told))) {
+    let fields: Array = request.fields.iter().map(pair).collect();
+    let what = [("address", within_folder(&request.address).into()), ("fields", fields.into())];
+    let (address, on_reply) = (request.address.clone(), on.clone());
+    if let Err(why) = post(worker, &what, move |reply| on_reply.emit(read(address, &reply))) {
         on.emit(Err(why));
     }
 }
@@ -160,64 +160,64 @@ pub fn publish(
     path: &str,
     on: Callback<Result<Option<Version>, String>>,
 ) {
-    let hear = on.clone();
+    let on_reply = on.clone();
     let none = || "the demo origin has nothing at this path".to_owned();
-    let read = move |told| {
-        hear.emit(failure(&told).and_then(|()| version(&told).map(Some).ok_or_else(none)))
+    let read = move |reply| {
+        on_reply.emit(failure(&reply).and_then(|()| version(&reply).map(Some).ok_or_else(none)))
     };
-    if let Err(why) = say(worker, &[("published", path.into())], read) {
+    if let Err(why) = post(worker, &[("published", path.into())], read) {
         on.emit(Err(why));
     }
 }
 
 /// Posts a message to the worker. `on` gets its one reply.
-fn say(
+fn post(
     worker: &ServiceWorkerRegistration,
     what: &[(&str, JsValue)],
     on: impl FnOnce(JsValue) + 'static,
 ) -> Result<(), String> {
     let worker = worker.active().ok_or("the edge is gone: load the page again")?;
-    let channel = MessageChannel::new().map_err(|why| said(&why))?;
-    let hear = Closure::once_into_js(move |event: MessageEvent| on(event.data()));
-    channel.port1().set_onmessage(Some(hear.unchecked_ref()));
+    let channel = MessageChannel::new().map_err(|why| error_message(&why))?;
+    let on_reply = Closure::once_into_js(move |event: MessageEvent| on(event.data()));
+    channel.port1().set_onmessage(Some(on_reply.unchecked_ref()));
     let message = Object::new();
     for (name, value) in what {
-        Reflect::set(&message, &(*name).into(), value).map_err(|why| said(&why))?;
+        Reflect::set(&message, &(*name).into(), value).map_err(|why| error_message(&why))?;
     }
     let ports = Array::of1(&channel.port2());
-    worker.post_message_with_transferable(&message, &ports).map_err(|why| said(&why))
+    worker.post_message_with_transferable(&message, &ports).map_err(|why| error_message(&why))
 }
 
 /// The error in a reply of the worker, if there is one.
-fn failure(told: &JsValue) -> Result<(), String> {
-    let why = Reflect::get(told, &"failure".into()).unwrap_or_default();
+fn failure(reply: &JsValue) -> Result<(), String> {
+    let why = Reflect::get(reply, &"failure".into()).unwrap_or_default();
     why.as_string().map_or(Ok(()), Err)
 }
 
 /// The version that the worker's own origin has named.
-fn version(told: &JsValue) -> Option<Version> {
-    knowledge::version(&Reflect::get(told, &"said".into()).ok()?.as_string()?)
+fn version(reply: &JsValue) -> Option<Version> {
+    knowledge::version(&Reflect::get(reply, &"said".into()).ok()?.as_string()?)
 }
 
-fn read(address: String, told: &JsValue) -> Result<Answer, String> {
-    failure(told)?;
-    let get = |name: &str| Reflect::get(told, &name.into()).unwrap_or_default();
+fn read(address: String, reply: &JsValue) -> Result<EdgeResponse, String> {
+    failure(reply)?;
+    let get = |name: &str| Reflect::get(reply, &name.into()).unwrap_or_default();
     let field = |pair: JsValue| {
         let pair = Array::from(&pair);
         pair.get(0).as_string().zip(pair.get(1).as_string())
     };
-    Ok(Answer {
+    Ok(EdgeResponse {
         address,
         status: get("status").as_f64().unwrap_or_default() as u16,
         fields: Array::from(&get("fields")).iter().filter_map(field).collect(),
-        version: version(told),
+        version: version(reply),
         took_ms: get("ms").as_f64().unwrap_or_default(),
         picture: get("picture").as_string(),
-        ..Answer::default()
+        ..EdgeResponse::default()
     })
 }
 
-fn said(why: &JsValue) -> String {
+fn error_message(why: &JsValue) -> String {
     let message = Reflect::get(why, &"message".into()).ok().and_then(|message| message.as_string());
     message.unwrap_or_else(|| "the browser does not say why".to_owned())
 }

@@ -3,7 +3,7 @@
 use super::land;
 use super::shown::Shown;
 use crate::cdn::globe::{HOME, REGIONS};
-use crate::cdn::message::{End, SiteNo, UserId};
+use crate::cdn::message::{Endpoint, SiteNo, UserId};
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Rect};
 use widgets::way::Way;
@@ -89,14 +89,16 @@ impl Layout {
     }
 
     /// The middle of an icon.
-    pub fn end(&self, end: End) -> Place {
+    pub fn end(&self, end: Endpoint) -> Place {
         let (home, pick) = (self.on_map(HOME), |wide, narrow| self.canvas.pick(wide, narrow));
         match end {
-            End::Origin => home,
-            End::Site(site) if site < self.edges => self.on_map(REGIONS[usize::from(site)].at),
-            End::Site(_) if self.is_close_up => home.moved(pick(10.0, -12.0), pick(112.0, 104.0)),
-            End::Site(_) => home.moved(pick(62.0, 30.0), 0.0),
-            End::Person(who) => match self.close_person(who) {
+            Endpoint::Origin => home,
+            Endpoint::Site(site) if site < self.edges => self.on_map(REGIONS[usize::from(site)].at),
+            Endpoint::Site(_) if self.is_close_up => {
+                home.moved(pick(10.0, -12.0), pick(112.0, 104.0))
+            }
+            Endpoint::Site(_) => home.moved(pick(62.0, 30.0), 0.0),
+            Endpoint::Person(who) => match self.close_person(who) {
                 Some(((x, y), _)) => Place::new(x, y),
                 None => {
                     let ((x, y), (corner, dot)) = (PEOPLE[usize::from(who / 2)], self.map());
@@ -156,16 +158,16 @@ impl Layout {
     }
 
     /// Where the words about an event at a cache stand.
-    pub fn caption(&self, at: End) -> Place {
+    pub fn caption(&self, at: Endpoint) -> Place {
         let wide = match at {
-            End::Site(0) => Place::new(226.0, 28.0),
+            Endpoint::Site(0) => Place::new(226.0, 28.0),
             _ => Place::new(if self.has_shield { 336.0 } else { 290.0 }, 262.0),
         };
         self.canvas.pick(wide, Place::new(140.0, 148.0))
     }
 
     /// The way between the icons of two ends. The way back is the same line.
-    pub fn way(&self, from: End, to: End) -> Way {
+    pub fn way(&self, from: Endpoint, to: Endpoint) -> Way {
         if from > to {
             return self.way(to, from).reversed();
         }
@@ -173,7 +175,7 @@ impl Layout {
         let is_far = start.distance(end) > self.canvas.pick(330.0, 150.0);
         // In a close-up the way from Asia passes south of Ada.
         let south = match self.is_close_up && self.canvas.is_wide {
-            true if is_far && to == End::Origin => 88.0,
+            true if is_far && to == Endpoint::Origin => 88.0,
             true if is_far => 16.0,
             _ => -start.distance(end) / 24.0,
         };

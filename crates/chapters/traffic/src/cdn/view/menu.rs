@@ -4,7 +4,7 @@ use super::copies::name;
 use super::shown::{Cache, Content, Held, Shown};
 use crate::cdn::action::Action;
 use crate::cdn::catalogue::kilobytes;
-use crate::cdn::message::{End, SiteNo};
+use crate::cdn::message::{Endpoint, SiteNo};
 use crate::cdn::words;
 use lab_kit::view::pick::{Hear, Picked, Row, deeds, press};
 use widgets::tag::Tag;
@@ -14,7 +14,7 @@ use yew::Callback;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum What {
     /// Visitors, a cache, or the origin.
-    End(End),
+    Endpoint(Endpoint),
     /// A copy in a cache.
     Copy(SiteNo, Content),
     /// A message, by its number.
@@ -34,14 +34,14 @@ pub fn picks(button: Tag, what: What, pick: &Pick) -> Tag {
 pub fn rows(shown: &Shown, what: What) -> Option<(String, Vec<Row>)> {
     let cache = |site: SiteNo| shown.caches.get(usize::from(site));
     match what {
-        What::End(end) => {
+        What::Endpoint(end) => {
             let (title, menu, notes) = match end {
-                End::Person(who) => {
+                Endpoint::Person(who) => {
                     let visitor = shown.visitors.iter().find(|it| it.who == who)?;
                     (&*visitor.name, &visitor.menu, Vec::new())
                 }
-                End::Site(site) => cache(site).map(|it| (&*it.name, &it.menu, queues(it)))?,
-                End::Origin => ("The origin", &shown.origin.menu, Vec::new()),
+                Endpoint::Site(site) => cache(site).map(|it| (&*it.name, &it.menu, queues(it)))?,
+                Endpoint::Origin => ("The origin", &shown.origin.menu, Vec::new()),
             };
             let rows = menu.iter().map(|(text, label)| Row::Act(text.clone(), label.clone()));
             Some((title.to_owned(), rows.chain(notes).collect()))

@@ -5,7 +5,7 @@ use super::map::{self, Land};
 use super::read::ANSWERS;
 use super::shown::{Answer, Content, Flaw, Trace};
 use super::{copies, parties, signs, waits};
-use crate::cdn::message::{CacheOutcome, End, SiteNo, UserId, Version};
+use crate::cdn::message::{CacheOutcome, Endpoint, SiteNo, UserId, Version};
 use widgets::diagram::{Colour, Fill, Icon, Rect, Tile, icon, label};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -20,7 +20,7 @@ pub const UNKNOWN: Version = Version::MAX;
 const YOU: &str = "You";
 /// That visitor’s edge.
 const SITE: SiteNo = 1;
-const EDGE: End = End::Site(SITE);
+const EDGE: Endpoint = Endpoint::Site(SITE);
 
 /// What is known of one thing.
 pub struct Observed {
@@ -70,7 +70,7 @@ pub enum Shelf {
 pub fn draw(observed: &Observed, width: u32) -> Tag {
     let layout = Layout::close_up(width);
     let ([origin, edge], side) = (observed.places, layout.side());
-    let (at_origin, at_edge) = (layout.end(End::Origin), layout.end(EDGE));
+    let (at_origin, at_edge) = (layout.end(Endpoint::Origin), layout.end(EDGE));
     let link = |to| tag!(path, class: "way", d: layout.way(EDGE, to).draw());
     let latest = observed.answers.last().filter(|_| observed.is_fresh);
     let original = match observed.original {
@@ -83,7 +83,7 @@ pub fn draw(observed: &Observed, width: u32) -> Tag {
     let answers = &observed.answers[observed.answers.len().saturating_sub(ANSWERS)..];
     let picture = (layout.canvas.svg(observed.summary.clone()))
         .child(html!(<Land map={layout.map()} />))
-        .children([End::Origin, End::Person(READER)].map(link))
+        .children([Endpoint::Origin, Endpoint::Person(READER)].map(link))
         .child(
             tag!(g)
                 .maybe(latest.map(|answer| map::trace(&trace(*answer, observed.instead), &layout))),
@@ -175,8 +175,8 @@ fn trace(answer: Answer, instead: Option<Instead>) -> Trace {
         }
         Some(CacheOutcome::Miss | CacheOutcome::Collapsed) => "miss: fetched from the origin",
     };
-    let mut legs = vec![(EDGE, End::Person(READER))];
-    legs.extend(how.filter(|how| !how.is_hit()).map(|_| (End::Origin, EDGE)));
+    let mut legs = vec![(EDGE, Endpoint::Person(READER))];
+    legs.extend(how.filter(|how| !how.is_hit()).map(|_| (Endpoint::Origin, EDGE)));
     let colour = signs::verdict(answer).1;
     Trace { legs, words: words.to_owned(), colour, at: EDGE, emptied: Vec::new() }
 }

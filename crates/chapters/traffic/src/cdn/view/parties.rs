@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::menu::{Pick, What, picks};
 use super::shown::{Answer, Cache, Flaw, Shown, Visitor};
 use super::{copies, signs};
-use crate::cdn::message::{End, SiteNo, UserId};
+use crate::cdn::message::{Endpoint, SiteNo, UserId};
 use crate::cdn::state::Health;
 use crate::cdn::words;
 use kernel::Standing;
@@ -34,12 +34,12 @@ pub fn parties(shown: &Shown, layout: &Layout, pick: &Pick) -> Tag {
         .maybe(has_key.then(|| key.note().start().halo()))
 }
 
-fn button(end: End, name: &str, layout: &Layout, pick: &Pick) -> Tag {
+fn button(end: Endpoint, name: &str, layout: &Layout, pick: &Pick) -> Tag {
     let side = (layout.side() + 4.0).max(26.0);
     let Rect { x, y, .. } = Rect::around(layout.end(end), side, side);
     let button = tag!(rect, class: "press", role: "button", tabindex: "0", x: x, y: y, rx: "8",
         width: side, height: side, "aria-label": [name, ". What can be done"].concat());
-    picks(button, What::End(end), pick)
+    picks(button, What::Endpoint(end), pick)
 }
 
 /// The role of a machine in a close-up, with a note, above its icon or below.
@@ -52,7 +52,7 @@ pub fn title(at: Place, (role, note): (&str, String), is_below: bool, layout: &L
 }
 
 fn origin(shown: &Shown, layout: &Layout, pick: &Pick) -> Tag {
-    let (origin, at, side) = (&shown.origin, layout.end(End::Origin), layout.side());
+    let (origin, at, side) = (&shown.origin, layout.end(Endpoint::Origin), layout.side());
     let (standing, colour, name) = match origin.health {
         Health::Well => (Standing::Up, Colour::Ink, "Origin"),
         Health::Slow => (Standing::Up, Colour::Wait, "Origin: slow"),
@@ -73,7 +73,7 @@ fn origin(shown: &Shown, layout: &Layout, pick: &Pick) -> Tag {
         let name = label(at.moved(0.0, -side / 2.0 - 12.0), name).bold().halo().colour(colour);
         group.child(name).maybe((origin.waiting > 0).then(|| pile(origin.waiting, layout)))
     };
-    group.child(button(End::Origin, "The origin", layout, pick))
+    group.child(button(Endpoint::Origin, "The origin", layout, pick))
 }
 
 /// The requests that wait at the origin: a dot for each.
@@ -94,7 +94,7 @@ fn pile(count: usize, layout: &Layout) -> Tag {
 }
 
 fn cache(cache: &Cache, (site, is_edge): (SiteNo, bool), layout: &Layout, pick: &Pick) -> Tag {
-    let at = layout.end(End::Site(site));
+    let at = layout.end(Endpoint::Site(site));
     let standing = if cache.is_up { Standing::Up } else { Standing::Down };
     let words = if layout.is_close_up {
         let names = if is_edge { ("Edge", cache.name.clone()) } else { ("Shield", String::new()) };
@@ -117,12 +117,12 @@ fn cache(cache: &Cache, (site, is_edge): (SiteNo, bool), layout: &Layout, pick: 
     tag!(g, class: if cache.is_up { "cache" } else { "cache down" })
         .child(icon(Icon::Cache, at, layout.side()).colour(Colour::Owner(0)).standing(standing))
         .child(words)
-        .child(button(End::Site(site), &cache.name, layout, pick))
+        .child(button(Endpoint::Site(site), &cache.name, layout, pick))
 }
 
 fn visitor(visitor: &Visitor, is_served: bool, layout: &Layout, pick: &Pick) -> Tag {
     let (who, side) = (visitor.who, layout.side());
-    let (at, group) = (layout.end(End::Person(who)), tag!(g, class: "people"));
+    let (at, group) = (layout.end(Endpoint::Person(who)), tag!(g, class: "people"));
     let group = if layout.is_close_up {
         group
             .child(person(who, words::person(who), layout))
@@ -136,12 +136,12 @@ fn visitor(visitor: &Visitor, is_served: bool, layout: &Layout, pick: &Pick) -> 
         let words = words.or(detour.filter(|_| layout.canvas.is_wide));
         group.child(one(0.2)).child(one(-0.2)).maybe(words.map(Label::halo))
     };
-    group.child(button(End::Person(who), &visitor.name, layout, pick))
+    group.child(button(Endpoint::Person(who), &visitor.name, layout, pick))
 }
 
 /// A person of a close-up, above their name.
 pub fn person(who: UserId, name: &'static str, layout: &Layout) -> Tag {
-    let (at, side) = (layout.end(End::Person(who)), layout.side());
+    let (at, side) = (layout.end(Endpoint::Person(who)), layout.side());
     let (colour, size) = (signs::person(who), layout.canvas.pick(Size::Large, Size::Normal));
     let name = label(at.moved(0.0, side * 0.4 + 11.0), name).size(size);
     tag!(g)

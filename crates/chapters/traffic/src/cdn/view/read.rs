@@ -2,12 +2,12 @@
 
 use super::shown::{Answer, Cache, Content, Flaw, Held, Menu, Origin, Shown, Sign, Token, Visitor};
 use super::trace;
-use crate::cdn::action::{Action, HANDS};
+use crate::cdn::action::{Action, MANUAL_USERS};
 use crate::cdn::catalogue::{Kind, Object};
 use crate::cdn::fact::Fact;
 use crate::cdn::globe::REGIONS;
 use crate::cdn::http::Stored;
-use crate::cdn::message::{CacheOutcome, End, Event, Reply, SiteNo, UserId, Version};
+use crate::cdn::message::{CacheOutcome, Endpoint, Event, Reply, SiteNo, UserId, Version};
 use crate::cdn::shelf::{Shelf, language};
 use crate::cdn::{Cdn, words};
 use kernel::{Frame, Model, Span};
@@ -37,7 +37,7 @@ pub fn shown(frame: &Frame<'_, Cdn>) -> Shown {
     let is_shown = |who: &UserId| match is_close_up {
         true => {
             let has_asked = answers.iter().any(|it| it.who == *who) || is_waiting(frame, *who);
-            HANDS.contains(who) || has_asked
+            MANUAL_USERS.contains(who) || has_asked
         }
         false => who.is_multiple_of(2),
     };
@@ -113,7 +113,7 @@ fn is_waiting(frame: &Frame<'_, Cdn>, who: UserId) -> bool {
         _ => None,
     });
     let fetches = frame.state.sites.iter().flat_map(|site| &site.fetches);
-    sent.chain(fetches.flat_map(|fetch| &fetch.guests)).any(|it| it.from == End::Person(who))
+    sent.chain(fetches.flat_map(|fetch| &fetch.guests)).any(|it| it.from == Endpoint::Person(who))
 }
 
 fn visitor(
@@ -125,7 +125,7 @@ fn visitor(
     let Frame { model, state, .. } = *frame;
     let region = who / 2;
     let place = REGIONS[usize::from(region)].name;
-    let hand = HANDS.into_iter().find(|hand| hand / 2 == region && model.visits_per_s == 0);
+    let hand = MANUAL_USERS.into_iter().find(|hand| hand / 2 == region && model.visits_per_s == 0);
     let name = match if is_single { Some(who) } else { hand } {
         Some(who) => [words::person(who), ", ", place].concat(),
         None => place.to_owned(),
@@ -145,7 +145,7 @@ fn visitor(
         Some(*took.get(took.len() / 2)? as f64 / 1e3)
     };
     let detour = match model.nearest(state, region) {
-        End::Site(site) if site != region => Some(words::site(model, site)),
+        Endpoint::Site(site) if site != region => Some(words::site(model, site)),
         _ => None,
     };
     Visitor {
@@ -190,20 +190,20 @@ fn cache(frame: &Frame<'_, Cdn>, number: SiteNo, menu: Menu) -> Cache {
     }
 }
 
-fn links(frame: &Frame<'_, Cdn>, visitors: &[Visitor]) -> Vec<(End, End, bool)> {
+fn links(frame: &Frame<'_, Cdn>, visitors: &[Visitor]) -> Vec<(Endpoint, Endpoint, bool)> {
     let Frame { model, state, .. } = *frame;
     let sites = (0..).zip(&state.sites).filter(|(_, site)| site.is_up);
-    let link = |from: End| {
+    let link = |from: Endpoint| {
         let to = model.upstream(state, from);
         let is_slow = match from {
-            End::Person(who) => to != End::Site(who / 2) && state.is_clogged(who / 2),
-            End::Site(site) => site < model.edges && state.is_clogged(site),
-            End::Origin => false,
+            Endpoint::Person(who) => to != Endpoint::Site(who / 2) && state.is_clogged(who / 2),
+            Endpoint::Site(site) => site < model.edges && state.is_clogged(site),
+            Endpoint::Origin => false,
         };
         (from, to, is_slow)
     };
-    let people = visitors.iter().map(|visitor| End::Person(visitor.who));
-    people.chain(sites.map(|(site, _)| End::Site(site))).map(link).collect()
+    let people = visitors.iter().map(|visitor| Endpoint::Person(visitor.who));
+    people.chain(sites.map(|(site, _)| Endpoint::Site(site))).map(link).collect()
 }
 
 fn tokens(frame: &Frame<'_, Cdn>) -> Vec<Token> {
@@ -219,8 +219,8 @@ fn tokens(frame: &Frame<'_, Cdn>) -> Vec<Token> {
                 (from, guest.from, Sign::Hit)
             }
             Event::Told(from, guest, _) => (from, guest.from, Sign::Miss),
-            Event::Purge(to, _) => (End::Origin, End::Site(to), Sign::Purge),
-            Event::Purged(from, _) => (End::Site(from), End::Origin, Sign::Purge),
+            Event::Purge(to, _) => (Endpoint::Origin, Endpoint::Site(to), Sign::Purge),
+            Event::Purged(from, _) => (Endpoint::Site(from), Endpoint::Origin, Sign::Purge),
         };
         Some(Token {
             number: booked.number(),

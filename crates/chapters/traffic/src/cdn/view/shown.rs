@@ -1,7 +1,7 @@
 //! What the picture shows, as plain data.
 
 use crate::cdn::catalogue::Object;
-use crate::cdn::message::{CacheOutcome, End, SiteNo, UserId, Version};
+use crate::cdn::message::{CacheOutcome, Endpoint, SiteNo, UserId, Version};
 use crate::cdn::state::Health;
 use kernel::Span;
 use widgets::diagram::Colour;
@@ -23,7 +23,7 @@ pub struct Shown {
     pub caches: Vec<Cache>,
     pub origin: Origin,
     /// Who asks whom, and whether that link is slowed down.
-    pub links: Vec<(End, End, bool)>,
+    pub links: Vec<(Endpoint, Endpoint, bool)>,
     /// The latest event of a close-up.
     pub trace: Option<Trace>,
     /// Messages on their way.
@@ -39,7 +39,7 @@ pub struct Shown {
 impl Shown {
     /// Whether the latest event is an answer to this person.
     pub fn is_served(&self, who: UserId) -> bool {
-        self.trace.iter().flat_map(|trace| &trace.legs).any(|leg| leg.1 == End::Person(who))
+        self.trace.iter().flat_map(|trace| &trace.legs).any(|leg| leg.1 == Endpoint::Person(who))
     }
 }
 
@@ -134,11 +134,11 @@ pub struct Origin {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Trace {
     /// From where to where.
-    pub legs: Vec<(End, End)>,
+    pub legs: Vec<(Endpoint, Endpoint)>,
     pub words: String,
     pub colour: Colour,
     /// The cache or origin whose link the words stand at.
-    pub at: End,
+    pub at: Endpoint,
     /// The caches whose copy a purge has removed, with that object.
     pub emptied: Vec<(SiteNo, Object)>,
 }
@@ -148,8 +148,8 @@ pub struct Trace {
 pub struct Token {
     /// Its booking number.
     pub number: u64,
-    pub from: End,
-    pub to: End,
+    pub from: Endpoint,
+    pub to: Endpoint,
     /// The part of its way that it has behind it.
     pub part: f64,
     pub sign: Sign,

@@ -3,7 +3,7 @@
 use super::menu::{self, What};
 use super::read;
 use super::shown::{Flaw, Shown};
-use crate::cdn::message::End;
+use crate::cdn::message::Endpoint;
 use crate::cdn::{Cdn, words};
 use kernel::{Run, Time, World};
 use lab_kit::guide::Stop;
@@ -28,9 +28,9 @@ fn at_stop(stop: usize) -> Shown {
 
 #[test]
 fn a_miss_is_traced_from_the_origin_and_a_hit_from_the_edge() {
-    let (singapore, [mei, raj]) = (End::Site(1), [2, 3].map(End::Person));
+    let (singapore, [mei, raj]) = (Endpoint::Site(1), [2, 3].map(Endpoint::Person));
     let legs = |stop| at_stop(stop).trace.expect("an answer has arrived").legs;
-    assert_eq!(legs(1), [(singapore, raj), (End::Origin, singapore)]);
+    assert_eq!(legs(1), [(singapore, raj), (Endpoint::Origin, singapore)]);
     assert_eq!(legs(2), [(singapore, mei)]);
     assert_eq!(at_stop(4).trace.expect("the purge is done").emptied, [(1, 0)]);
     assert_eq!(at_stop(5).trace.expect("both have answers").words, "2 requests coalesced");
@@ -76,8 +76,8 @@ fn what_is_picked_offers_what_can_be_done_with_it() {
         rows.iter().filter_map(label).collect::<Vec<_>>()
     };
     let shown = shown("shield", 800);
-    assert_eq!(labels(&shown, What::End(End::Person(10))), ["Slow the links of Africa"]);
-    assert_eq!(labels(&shown, What::End(End::Site(6))), ["Stop the shield"]);
+    assert_eq!(labels(&shown, What::Endpoint(Endpoint::Person(10))), ["Slow the links of Africa"]);
+    assert_eq!(labels(&shown, What::Endpoint(Endpoint::Site(6))), ["Stop the shield"]);
     let mut copies = shown.caches[0].machines.iter().flatten().flatten();
     let content = copies.next().expect("Frankfurt holds something").content;
     let object = words::object(content.object);

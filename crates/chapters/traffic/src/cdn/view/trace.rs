@@ -4,7 +4,7 @@ use super::read;
 use super::shown::{Flaw, Trace};
 use crate::cdn::catalogue::Object;
 use crate::cdn::fact::{Delivery, Fact};
-use crate::cdn::message::{CacheOutcome, End, Event, SiteNo};
+use crate::cdn::message::{CacheOutcome, Endpoint, Event, SiteNo};
 use crate::cdn::{Cdn, words};
 use kernel::{Frame, Time};
 use widgets::diagram::Colour;
@@ -44,11 +44,11 @@ fn answer(frame: &Frame<'_, Cdn>, got: Delivery, at: Time) -> Trace {
         match told.fact {
             Fact::Got(other) if other.object == got.object && told.at == at => {
                 served += 1;
-                legs.push((model.nearest(state, other.who / 2), End::Person(other.who)));
+                legs.push((model.nearest(state, other.who / 2), Endpoint::Person(other.who)));
             }
             Fact::Fetched { site, object } if object == got.object && !got.how.is_hit() => {
-                fetches += usize::from(End::Site(site) == source);
-                legs.push((model.upstream(state, End::Site(site)), End::Site(site)));
+                fetches += usize::from(Endpoint::Site(site) == source);
+                legs.push((model.upstream(state, Endpoint::Site(site)), Endpoint::Site(site)));
             }
             _ => {}
         }
@@ -56,9 +56,9 @@ fn answer(frame: &Frame<'_, Cdn>, got: Delivery, at: Time) -> Trace {
     if got.how == CacheOutcome::Collapsed && fetches == 0 {
         legs.push((model.upstream(state, source), source));
     }
-    let giver = if legs.iter().any(|leg| leg.0 == End::Origin) { "origin" } else { "shield" };
+    let giver = if legs.iter().any(|leg| leg.0 == Endpoint::Origin) { "origin" } else { "shield" };
     let words = match got.how {
-        _ if source == End::Origin => "no edge: the origin answers".to_owned(),
+        _ if source == Endpoint::Origin => "no edge: the origin answers".to_owned(),
         CacheOutcome::Hit => "hit: the origin is not asked".to_owned(),
         CacheOutcome::Stale => "hit on a stale copy".to_owned(),
         CacheOutcome::Revalidated => ["stale: revalidated at ", giver].concat(),
@@ -91,10 +91,10 @@ fn purge(frame: &Frame<'_, Cdn>, object: Object) -> Trace {
         !fetching && since.clone().any(|fact| fact == Fact::Fetched { site: *site, object })
     };
     Trace {
-        legs: sites.clone().map(|site| (End::Origin, End::Site(site))).collect(),
+        legs: sites.clone().map(|site| (Endpoint::Origin, Endpoint::Site(site))).collect(),
         words: "purge: remove your copy".to_owned(),
         colour: Colour::Ink,
-        at: End::Site(frame.model.edges.saturating_sub(1)),
+        at: Endpoint::Site(frame.model.edges.saturating_sub(1)),
         emptied: sites.filter(has_fetched).map(|site| (site, object)).collect(),
     }
 }

@@ -5,12 +5,12 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 #[derive(Clone, Default)]
-struct Drawer {
+struct MemoryStorage {
     kept: Rc<RefCell<BTreeMap<RoomName, String>>>,
     is_full: Rc<Cell<bool>>,
 }
 
-impl RoomStorage for Drawer {
+impl RoomStorage for MemoryStorage {
     fn load(&self, room: &RoomName) -> Option<String> {
         self.kept.borrow().get(room).cloned()
     }
@@ -25,15 +25,15 @@ impl RoomStorage for Drawer {
 
 /// Members and their host, without anything in between.
 struct World {
-    host: Host<Drawer>,
-    drawer: Drawer,
+    host: Host<MemoryStorage>,
+    storage: MemoryStorage,
     members: Vec<Client>,
-    closed: Vec<(Line, u16)>,
+    closed: Vec<(ConnectionId, u16)>,
 }
 
 impl World {
     fn new(names: &[&str]) -> World {
-        let drawer = Drawer::default();
+        let storage = MemoryStorage::default();
         let member = |name: &&str| {
             let key = Key::try_from(format!("key-{}", name.len())).unwrap();
             let mut client = Client::new(self::name(name), key);
@@ -41,41 +41,41 @@ impl World {
             client
         };
         let members = names.iter().map(member).collect();
-        let host = Host::new(drawer.clone());
-        World { host, drawer, members, closed: Vec::new() }
+        let host = Host::new(storage.clone());
+        World { host, storage, members, closed: Vec::new() }
     }
 
     fn connect(&mut self, nth: usize) {
-        let asks = self.members[nth].connected();
-        self.ask(nth, asks);
+        let requests = self.members[nth].connected();
+        self.handle(nth, requests);
     }
 
-    fn say(&mut self, nth: usize, words: &str) {
-        let ask = self.members[nth].say(&room(), Text::try_from(words).unwrap());
-        self.ask(nth, ask.into_iter().collect());
+    fn send(&mut self, nth: usize, words: &str) {
+        let request = self.members[nth].send(&room(), Text::try_from(words).unwrap());
+        self.handle(nth, request.into_iter().collect());
     }
 
-    fn ask(&mut self, nth: usize, asks: Vec<Ask>) {
-        for ask in asks {
-            let outs = self.host.ask(nth as Line, ask, 1_700_000_000_000);
-            self.carry(outs);
+    fn handle(&mut self, nth: usize, requests: Vec<Ask>) {
+        for request in requests {
+            let outputs = self.host.handle(nth as ConnectionId, request, 1_700_000_000_000);
+            self.deliver(outputs);
         }
     }
 
-    fn carry(&mut self, outs: Vec<Out>) {
-        for out in outs {
+    fn deliver(&mut self, outputs: Vec<Output>) {
+        for out in outputs {
             match out {
-                Out::Tell(line, tell) => {
-                    let asks = self.members[line as usize].hear(tell, 0.0);
-                    self.ask(line as usize, asks);
+                Output::Send(connection, message) => {
+                    let requests = self.members[connection as usize].receive(message, 0.0);
+                    self.handle(connection as usize, requests);
                 }
-                Out::Close(line, code) => self.closed.push((line, code)),
+                Output::Close(connection, code) => self.closed.push((connection, code)),
             }
         }
     }
 
     fn words(&self, nth: usize) -> Vec<&str> {
-        self.members[nth].talks[0].said.iter().map(|said| &*said.text).collect()
+        self.members[nth].conversations[0].said.iter().map(|said| &*said.text).collect()
     }
 }
 
@@ -92,21 +92,21 @@ fn everybody_hears_the_same_once_across_a_change_of_hosts() {
     let mut world = World::new(&["Ada", "Bo"]);
     world.connect(0);
     world.connect(1);
-    assert_eq!(world.members[0].talks[0].here.len(), 2);
-    world.say(0, "one");
-    world.say(1, "two");
+    assert_eq!(world.members[0].conversations[0].here.len(), 2);
+    world.send(0, "one");
+    world.send(1, "two");
     // The host's tab is closed; messages wait meanwhile.
-    world.host = Host::new(world.drawer.clone());
+    world.host = Host::new(world.storage.clone());
     world.members.iter_mut().for_each(Client::lost);
-    world.say(0, "three");
-    assert_eq!(world.members[0].talks[0].pending().count(), 1);
+    world.send(0, "three");
+    assert_eq!(world.members[0].conversations[0].pending().count(), 1);
     world.connect(0);
     world.connect(1);
-    world.say(1, "four");
+    world.send(1, "four");
     for nth in [0, 1] {
         assert_eq!(world.words(nth), ["one", "two", "three", "four"]);
-        assert_eq!(world.members[nth].talks[0].pending().count(), 0);
-        assert_eq!(world.members[nth].talks[0].resumed, Resumed::Whole);
+        assert_eq!(world.members[nth].conversations[0].pending().count(), 0);
+        assert_eq!(world.members[nth].conversations[0].resumed, Resumed::Whole);
     }
 }
 
@@ -116,15 +116,15 @@ fn what_cannot_be_kept_waits_until_it_can() {
     let mut world = World::new(&["Ada", "Bo"]);
     world.connect(0);
     world.connect(1);
-    world.drawer.is_full.set(true);
-    world.say(0, "one");
-    world.say(0, "two");
-    assert_eq!(world.members[0].talks[0].pending().count(), 2);
+    world.storage.is_full.set(true);
+    world.send(0, "one");
+    world.send(0, "two");
+    assert_eq!(world.members[0].conversations[0].pending().count(), 2);
     assert_eq!(world.words(1), [""; 0]);
-    world.drawer.is_full.set(false);
-    let asks = world.members[0].retry(60_000.0);
-    world.ask(0, asks);
-    assert_eq!(world.members[0].talks[0].pending().count(), 0);
+    world.storage.is_full.set(false);
+    let requests = world.members[0].retry(60_000.0);
+    world.handle(0, requests);
+    assert_eq!(world.members[0].conversations[0].pending().count(), 0);
     for nth in [0, 1] {
         assert_eq!(world.words(nth), ["one", "two"]);
     }
@@ -134,12 +134,12 @@ fn what_cannot_be_kept_waits_until_it_can() {
 fn a_browser_that_forgot_the_room_is_told_from_one_that_kept_it() {
     let mut world = World::new(&["Ada"]);
     world.connect(0);
-    world.say(0, "one");
+    world.send(0, "one");
     world.members[0].lost();
-    world.host = Host::new(Drawer::default());
+    world.host = Host::new(MemoryStorage::default());
     world.connect(0);
-    assert_eq!(world.members[0].talks[0].resumed, Resumed::Anew);
-    world.say(0, "two");
+    assert_eq!(world.members[0].conversations[0].resumed, Resumed::Anew);
+    world.send(0, "two");
     assert_eq!(world.words(0), ["two"]);
 }
 
@@ -149,30 +149,33 @@ fn who_joins_again_elsewhere_replaces_itself() {
     world.connect(0);
     world.connect(1);
     assert_eq!(world.closed, [(0, close::REPLACED)]);
-    let outs = world.host.gone(1);
-    assert_eq!(outs, []);
-    assert!(world.host.halls.is_empty());
+    let outputs = world.host.on_disconnect(1);
+    assert_eq!(outputs, []);
+    assert!(world.host.rooms.is_empty());
 }
 
 #[test]
 fn older_messages_come_by_their_cursor() {
     let mut world = World::new(&["Ada", "Bo"]);
     world.connect(0);
-    (1..=70).for_each(|nth: u32| world.say(0, &nth.to_string()));
+    (1..=70).for_each(|nth: u32| world.send(0, &nth.to_string()));
     let key = Key::try_from("late").unwrap();
     let join = Join { v: VERSION, room: room(), name: name("Cy"), key, after: None };
-    let outs = world.host.ask(9, Ask::Join(join), 0);
-    let is_told = |out: &Out| matches!(out, Out::Tell(9, Tell::Welcome(welcome)) if welcome.resumed == Resumed::Missed);
-    assert!(outs.iter().any(is_told), "{outs:?}");
-    world.host.gone(9);
+    let outputs = world.host.handle(9, Ask::Join(join), 0);
+    let is_warned = |output: &Output| match output {
+        Output::Send(9, Tell::Welcome(welcome)) => welcome.resumed == Resumed::Missed,
+        _ => false,
+    };
+    assert!(outputs.iter().any(is_warned), "{outputs:?}");
+    world.host.on_disconnect(9);
     world.connect(1);
-    let talk = &world.members[1].talks[0];
-    assert_eq!((talk.said.len(), talk.has_older), (LATEST, true));
-    let ask = talk.ask_older(15);
-    world.ask(1, vec![ask]);
+    let conversation = &world.members[1].conversations[0];
+    assert_eq!((conversation.said.len(), conversation.has_older), (LATEST, true));
+    let request = conversation.request_older(15);
+    world.handle(1, vec![request]);
     assert_eq!(world.words(1)[0], "6");
-    let ask = world.members[1].talks[0].ask_older(15);
-    world.ask(1, vec![ask]);
-    let talk = &world.members[1].talks[0];
-    assert_eq!((talk.said.len(), talk.has_older), (70, false));
+    let request = world.members[1].conversations[0].request_older(15);
+    world.handle(1, vec![request]);
+    let conversation = &world.members[1].conversations[0];
+    assert_eq!((conversation.said.len(), conversation.has_older), (70, false));
 }

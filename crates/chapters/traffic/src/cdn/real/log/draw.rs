@@ -11,7 +11,7 @@ use yew::html::{Scope, ondragleave, ondragover, ondrop};
 use yew::{AttrValue, DragEvent, Event, TargetCast};
 
 use super::panel::{Panel, PanelMsg, Phase, chosen};
-use super::reply::Held;
+use super::reply::LogSummary;
 use super::sample;
 use crate::cdn::real::choice::choice;
 use crate::cdn::trace::{By, Contender, Point};
@@ -33,14 +33,14 @@ const TONES: [Tone; Contender::ALL.len()] =
 
 /// Draws the panel.
 pub fn draw(panel: &Panel, width: u32, link: &Scope<Panel>) -> Tag {
-    let result = panel.held.as_ref().map(|held| result(panel, held, width, link));
+    let result = panel.summary.as_ref().map(|summary| result(panel, summary, width, link));
     // The result itself is visible, so the status line is only for screen readers then.
     let tone = if panel.phase == Phase::Done { "unseen" } else { "soft" };
     tag!(section, class: "cdn-log", "aria-labelledby": "cdn-log-title")
         .child(tag!(h2, id: "cdn-log-title").text("Your own traffic"))
         .child(tag!(p, class: "soft").text(INTRODUCTION))
         .child(zone(panel, link))
-        .child(tag!(p, class: tone, role: "status").text(standing(panel)))
+        .child(tag!(p, class: tone, role: "status").text(status_text(panel)))
         .child(tag!(div).maybe(result))
 }
 
@@ -85,7 +85,7 @@ fn zone(panel: &Panel, link: &Scope<Panel>) -> Tag {
 }
 
 /// The text of the status line.
-fn standing(panel: &Panel) -> AttrValue {
+fn status_text(panel: &Panel) -> AttrValue {
     match &panel.phase {
         Phase::Idle => "".into(),
         Phase::Reading(bytes) if *bytes < 1e6 => "Reading…".into(),
@@ -98,24 +98,24 @@ fn standing(panel: &Panel) -> AttrValue {
     }
 }
 
-fn result(panel: &Panel, held: &Held, width: u32, link: &Scope<Panel>) -> Tag {
+fn result(panel: &Panel, summary: &LogSummary, width: u32, link: &Scope<Panel>) -> Tag {
     let what = match &panel.file {
         Some(file) => file.name().into(),
         None => AttrValue::Static(sample::WHAT),
     };
-    let bytes = held.bytes.map(|size| [", ", &bytes(size as f64), " in all"].concat());
+    let bytes = summary.bytes.map(|size| [", ", &bytes(size as f64), " in all"].concat());
     let size = [
-        &things(held.requests, "request", "requests"),
+        &things(summary.requests, "request", "requests"),
         " for ",
-        &things(held.objects, "object", "objects"),
+        &things(summary.objects, "object", "objects"),
         bytes.as_deref().unwrap_or_default(),
         ".",
     ];
-    let told = held
-        .told
+    let bad_lines = summary
+        .bad_lines
         .iter()
         .map(|(line, why)| tag!(li).key(*line).text(["Line ", &count(*line), ": ", why].concat()));
-    let is_empty = held.requests == 0;
+    let is_empty = summary.requests == 0;
     let plot = (!is_empty).then(|| plot(panel, width));
     let pictures = plot.as_ref().map(|plot| {
         let table = tag!(div, class: "cdn-log-table", tabindex: "0", role: "region",
@@ -126,15 +126,15 @@ fn result(panel: &Panel, held: &Held, width: u32, link: &Scope<Panel>) -> Tag {
         Phase::Done if is_empty => {
             Some("There is no request in it that a cache could answer.".to_owned())
         }
-        Phase::Done => answer(panel, held.objects),
+        Phase::Done => answer(panel, summary.objects),
         _ => None,
     };
     tag!(div, class: "cdn-log-result")
         .child(tag!(p).child(tag!(b).text(what)).text([" · ", &size.concat()].concat()))
         .child(tag!(p, class: "cdn-log-answer").text(answer))
-        .child(tag!(p, class: "soft").text(left_out(held)))
-        .child(tag!(ul, class: "soft", hidden: held.told.is_empty()).children(told))
-        .child(tag!(div).maybe(held.bytes.map(|_| choices(panel, link))))
+        .child(tag!(p, class: "soft").text(left_out(summary)))
+        .child(tag!(ul, class: "soft", hidden: summary.bad_lines.is_empty()).children(bad_lines))
+        .child(tag!(div).maybe(summary.bytes.map(|_| choices(panel, link))))
         .child(tag!(div).maybe(pictures))
         .child(tag!(p, class: "soft").text(MODELLED))
 }
@@ -143,10 +143,10 @@ fn result(panel: &Panel, held: &Held, width: u32, link: &Scope<Panel>) -> Tag {
 /// that does not know the future.
 fn answer(panel: &Panel, objects: u64) -> Option<String> {
     let curves = &panel.curves[0];
-    let rooms = curves[0].iter().map(|point| point.capacity);
-    let room = rooms.filter(|room| room * 10 <= objects).max()?;
+    let capacities = curves[0].iter().map(|point| point.capacity);
+    let capacity = capacities.filter(|capacity| capacity * 10 <= objects).max()?;
     let hits = |(who, curve): (Contender, &Vec<Point>)| {
-        let point = curve.iter().find(|point| point.capacity == room)?;
+        let point = curve.iter().find(|point| point.capacity == capacity)?;
         (who != Contender::Min).then(|| ((point.hits * 100.0).round() as u64, who.name()))
     };
     let all: Vec<_> = Contender::ALL.into_iter().zip(curves).filter_map(hits).collect();
@@ -154,7 +154,7 @@ fn answer(panel: &Panel, objects: u64) -> Option<String> {
     let percent = |(hits, who): &(u64, &str)| [&count(*hits), " % (", who, ")"].concat();
     let words = [
         "Room for ",
-        &count(room),
+        &count(capacity),
         " of these objects is enough to answer ",
         &percent(worst),
         " to ",
@@ -165,22 +165,23 @@ fn answer(panel: &Panel, objects: u64) -> Option<String> {
 }
 
 /// How the log was read and what was not looked at, each in a sentence.
-fn left_out(held: &Held) -> String {
+fn left_out(summary: &LogSummary) -> String {
     let several = |number: u64, what: &str| (number > 0).then(|| [&count(number), what].concat());
-    let sampled = (held.sampled > 1).then(|| {
-        let one_in = count(held.sampled);
+    let sampled = (summary.sampled > 1).then(|| {
+        let one_in = count(summary.sampled);
         ["The log is too long for memory, so one object in ", &one_in, " is measured."].concat()
     });
     let all = [
-        (!held.said.is_empty()).then(|| ["Read as ", &held.said, "."].concat()),
-        (!held.first.is_empty()).then(|| ["First requests: ", &held.first, "."].concat()),
-        several(held.other_methods, " left out: neither GET nor HEAD."),
+        (!summary.format.is_empty()).then(|| ["Read as ", &summary.format, "."].concat()),
+        (!summary.first.is_empty()).then(|| ["First requests: ", &summary.first, "."].concat()),
+        several(summary.other_methods, " left out: neither GET nor HEAD."),
         several(
-            held.other_statuses,
+            summary.other_statuses,
             " left out: answered with a status that caches do not keep by default.",
         ),
         sampled,
-        (held.broken > 0).then(|| things(held.broken, "line", "lines") + " could not be read:"),
+        (summary.broken > 0)
+            .then(|| things(summary.broken, "line", "lines") + " could not be read:"),
     ];
     all.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
@@ -188,10 +189,10 @@ fn left_out(held: &Held) -> String {
 fn choices(panel: &Panel, link: &Scope<Panel>) -> Tag {
     let number = |by: By| usize::from(by == By::Bytes);
     let by = |nth: usize| if nth == 1 { By::Bytes } else { By::Objects };
-    let room = link.callback(move |nth| PanelMsg::By(by(nth)));
+    let capacity = link.callback(move |nth| PanelMsg::By(by(nth)));
     let share = link.callback(move |nth| PanelMsg::Share(by(nth)));
     tag!(div, class: "row")
-        .child(choice("Capacity in", ["objects", "bytes"], number(panel.by), room))
+        .child(choice("Capacity in", ["objects", "bytes"], number(panel.by), capacity))
         .child(choice("Hits as a share of the", ["requests", "bytes"], number(panel.share), share))
 }
 
@@ -202,9 +203,9 @@ fn plot(panel: &Panel, width: u32) -> Plot {
         let share = if panel.share == By::Bytes { point.bytes } else { point.hits };
         (share * 1e4).round() / 1e2
     };
-    let room = |point: &Point| point.capacity as f64 / if is_bytes { 1e6 } else { 1.0 };
+    let capacity = |point: &Point| point.capacity as f64 / if is_bytes { 1e6 } else { 1.0 };
     let layer = |((who, tone), curve): ((Contender, Tone), &Vec<Point>)| {
-        let points = curve.iter().map(|point| (room(point), share(point))).collect();
+        let points = curve.iter().map(|point| (capacity(point), share(point))).collect();
         let shape =
             if who == Contender::Min { Shape::Reference(points) } else { Shape::Line(points) };
         Layer::toned(who.name(), tone, shape)

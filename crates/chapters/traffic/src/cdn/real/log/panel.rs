@@ -5,7 +5,7 @@ use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
 use super::draw;
-use super::reply::{Held, Reply};
+use super::reply::{LogSummary, Reply};
 use crate::cdn::trace::{By, Contender, Point};
 use lab_kit::web::real::{Heard, Hired, PanelContext};
 
@@ -13,7 +13,7 @@ use lab_kit::web::real::{Heard, Hired, PanelContext};
 #[derive(Properties, PartialEq)]
 pub struct PanelProps {
     /// What the page gives it.
-    pub ground: PanelContext,
+    pub context: PanelContext,
 }
 
 /// A user's action, or a message from the worker.
@@ -29,7 +29,7 @@ pub enum PanelMsg {
     /// The share of the requests or of the bytes.
     Share(By),
     /// An event from the worker.
-    Heard(Heard),
+    Worker(Heard),
 }
 
 /// The progress of the measurement.
@@ -61,7 +61,7 @@ pub struct Panel {
     /// Whether something is dragged over it.
     pub is_hovered: bool,
     /// What the log holds, once it is read.
-    pub held: Option<Held>,
+    pub summary: Option<LogSummary>,
     /// By objects, and by bytes.
     pub curves: [Curves; 2],
     /// How sizes are given.
@@ -81,7 +81,7 @@ impl Component for Panel {
             format: String::new(),
             phase: Phase::Idle,
             is_hovered: false,
-            held: None,
+            summary: None,
             curves: Default::default(),
             by: By::Objects,
             share: By::Objects,
@@ -103,10 +103,10 @@ impl Component for Panel {
             }
             PanelMsg::By(by) => self.by = by,
             PanelMsg::Share(share) => self.share = share,
-            PanelMsg::Heard(Heard::Ready) => self.order(),
-            PanelMsg::Heard(Heard::Broke(why)) => self.end(Phase::Failed(why)),
-            PanelMsg::Heard(Heard::Said(said)) => match Reply::read(&said) {
-                Some(reply) => self.hear(reply),
+            PanelMsg::Worker(Heard::Ready) => self.send_job(),
+            PanelMsg::Worker(Heard::Broke(why)) => self.end(Phase::Failed(why)),
+            PanelMsg::Worker(Heard::Said(message)) => match Reply::read(&message) {
+                Some(reply) => self.on_reply(reply),
                 None => self.end(Phase::Failed("the worker says what cannot be read".to_owned())),
             },
         }
@@ -114,7 +114,7 @@ impl Component for Panel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        draw::draw(self, ctx.props().ground.width, ctx.link()).into()
+        draw::draw(self, ctx.props().context.width, ctx.link()).into()
     }
 }
 
@@ -123,12 +123,12 @@ impl Panel {
     fn open(&mut self, ctx: &Context<Self>, file: Option<File>) {
         self.is_hovered = false;
         self.file = file;
-        self.held = None;
+        self.summary = None;
         self.curves = Default::default();
         self.by = By::Objects;
         self.share = By::Objects;
-        let hired = ctx.props().ground.hire.worker(ctx.link().callback(PanelMsg::Heard));
-        match hired {
+        let started = ctx.props().context.hire.worker(ctx.link().callback(PanelMsg::Worker));
+        match started {
             Ok(worker) => {
                 self.worker = Some(worker);
                 self.phase = Phase::Reading(0.0);
@@ -137,19 +137,19 @@ impl Panel {
         }
     }
 
-    fn order(&mut self) {
+    fn send_job(&mut self) {
         let file = self.file.as_ref().map(Into::into).unwrap_or_default();
-        let order = Array::of2(&file, &self.format.as_str().into());
-        if let Some(Err(why)) = self.worker.as_ref().map(|worker| worker.order(&order)) {
+        let job = Array::of2(&file, &self.format.as_str().into());
+        if let Some(Err(why)) = self.worker.as_ref().map(|worker| worker.order(&job)) {
             self.end(Phase::Failed(why));
         }
     }
 
-    fn hear(&mut self, reply: Reply) {
+    fn on_reply(&mut self, reply: Reply) {
         match reply {
             Reply::Read(bytes) => self.phase = Phase::Reading(bytes),
-            Reply::Held(held) => {
-                self.held = Some(held);
+            Reply::Summary(summary) => {
+                self.summary = Some(summary);
                 self.phase = Phase::Measuring;
             }
             Reply::Point { is_bytes, who, capacity, hits, bytes } => {

@@ -12,7 +12,7 @@ pub enum Reply {
     /// So many bytes are read.
     Read(f64),
     /// The log is read.
-    Held(Held),
+    Summary(LogSummary),
     /// What a cache would do: whether its size is in bytes, and the contender by number.
     Point { is_bytes: bool, who: u8, capacity: u64, hits: f64, bytes: f64 },
     /// Everything is measured.
@@ -23,9 +23,9 @@ pub enum Reply {
 
 /// A summary of a log.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Held {
+pub struct LogSummary {
     /// How the log's format and columns were interpreted.
-    pub said: String,
+    pub format: String,
     /// The first requests, as they were read.
     pub first: String,
     /// Requests that a cache could answer.
@@ -43,7 +43,7 @@ pub struct Held {
     /// Lines that could not be read.
     pub broken: u64,
     /// The first of them: the line, and why.
-    pub told: Vec<(u64, String)>,
+    pub bad_lines: Vec<(u64, String)>,
 }
 
 impl Reply {

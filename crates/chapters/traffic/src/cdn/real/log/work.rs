@@ -5,7 +5,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Blob;
 
-use super::reply::{Held, Reply};
+use super::reply::{LogSummary, Reply};
 use super::sample;
 use crate::cdn::trace::{By, Contender, Curves, Format, Log, Reader, Report, Taken};
 use crate::log_file;
@@ -14,13 +14,13 @@ use lab_kit::web::real::Post;
 /// The maximum number of requests in memory. With their objects and one cache, they take about 400 MB.
 const REQUESTS_MAX: usize = 1 << 24;
 /// After how many bytes the panel learns how much is read.
-const TOLD_EVERY: u64 = 4_000_000;
+const PROGRESS_EVERY: u64 = 4_000_000;
 
 /// Reads and measures a log. The job is a file and its format; without a file, the sample is read.
-pub fn work(order: JsValue, post: Post) {
-    let order: Array = order.unchecked_into();
-    let file = order.get(0).dyn_into::<Blob>().ok();
-    let text = order.get(1).as_string().filter(|text| file.is_some() && !text.trim().is_empty());
+pub fn work(job: JsValue, post: Post) {
+    let job: Array = job.unchecked_into();
+    let file = job.get(0).dyn_into::<Blob>().ok();
+    let text = job.get(1).as_string().filter(|text| file.is_some() && !text.trim().is_empty());
     let format = match text.map(|text| text.parse::<Format>()).transpose() {
         Ok(format) => format.unwrap_or_default(),
         Err(why) => return post(&Reply::Failed(why.to_string()).write()),
@@ -42,11 +42,11 @@ pub fn work(order: JsValue, post: Post) {
 }
 
 async fn read(file: &Blob, reader: &mut Reader, post: Post) -> Result<(), String> {
-    let (mut bytes, mut told) = (0, 0);
+    let (mut bytes, mut reported) = (0, 0);
     let mut on_piece = |length| {
         bytes += length;
-        if bytes - told >= TOLD_EVERY {
-            told = bytes;
+        if bytes - reported >= PROGRESS_EVERY {
+            reported = bytes;
             post(&Reply::Read(bytes as f64).write());
         }
     };
@@ -55,9 +55,9 @@ async fn read(file: &Blob, reader: &mut Reader, post: Post) -> Result<(), String
 
 /// Measures every policy, by objects first.
 fn measure((log, report, taken): (Log, Report, Taken), post: Post) {
-    let held = held(&log, report, taken);
-    let (requests, has_sizes) = (held.requests, held.bytes.is_some());
-    post(&Reply::Held(held).write());
+    let summary = summary(&log, report, taken);
+    let (requests, has_sizes) = (summary.requests, summary.bytes.is_some());
+    post(&Reply::Summary(summary).write());
     let mut log = log;
     for by in [By::Objects, By::Bytes] {
         if requests == 0 || by == By::Bytes && !has_sizes {
@@ -73,9 +73,9 @@ fn measure((log, report, taken): (Log, Report, Taken), post: Post) {
     post(&Reply::Done.write());
 }
 
-fn held(log: &Log, report: Report, taken: Taken) -> Held {
-    Held {
-        said: taken.said,
+fn summary(log: &Log, report: Report, taken: Taken) -> LogSummary {
+    LogSummary {
+        format: taken.said,
         first: taken.first.join(", "),
         requests: log.requests(),
         objects: log.objects(),
@@ -84,6 +84,6 @@ fn held(log: &Log, report: Report, taken: Taken) -> Held {
         other_methods: report.other_methods,
         other_statuses: report.other_statuses,
         broken: report.broken,
-        told: report.told.iter().map(|bad| (bad.line, bad.why.to_string())).collect(),
+        bad_lines: report.told.iter().map(|bad| (bad.line, bad.why.to_string())).collect(),
     }
 }

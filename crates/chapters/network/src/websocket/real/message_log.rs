@@ -12,7 +12,7 @@ const BYTES_SHOWN: usize = 48;
 
 /// The direction of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub enum Direction {
     /// From the page.
     Out,
     /// To the page.
@@ -21,30 +21,30 @@ pub enum Way {
 
 /// The contents of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Load {
+pub enum Payload {
     /// Text, which is UTF-8 on the wire.
     Text(String),
     /// Bytes.
     Bytes(Vec<u8>),
 }
 
-impl Load {
+impl Payload {
     /// How many bytes it has.
     pub fn bytes(&self) -> usize {
         match self {
-            Load::Text(text) => text.len(),
-            Load::Bytes(bytes) => bytes.len(),
+            Payload::Text(text) => text.len(),
+            Payload::Bytes(bytes) => bytes.len(),
         }
     }
 
     /// As much of it as is shown.
     fn shown(&self) -> String {
         match self {
-            Load::Text(text) => match text.char_indices().nth(SHOWN_MOST) {
+            Payload::Text(text) => match text.char_indices().nth(SHOWN_MOST) {
                 Some((end, _)) => [&text[..end], "…"].concat(),
                 None => text.clone(),
             },
-            Load::Bytes(bytes) => {
+            Payload::Bytes(bytes) => {
                 let digits = bytes.iter().take(BYTES_SHOWN).map(|byte| format!("{byte:02x}"));
                 let more = if bytes.len() > BYTES_SHOWN { " …" } else { "" };
                 digits.collect::<Vec<_>>().join(" ") + more
@@ -54,19 +54,19 @@ impl Load {
 }
 
 /// What a frame adds to so many bytes: its header, with a mask where a page sends it.
-pub fn header(bytes: usize, way: Way) -> u64 {
-    head_size(bytes as u64, way == Way::Out)
+pub fn header(bytes: usize, direction: Direction) -> u64 {
+    head_size(bytes as u64, direction == Direction::Out)
 }
 
 /// A message that was sent or received.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Line {
+pub struct LoggedMessage {
     /// Its number among all.
     pub nth: u64,
     /// When, in milliseconds of the page's time.
     pub at_ms: f64,
     /// Its direction.
-    pub way: Way,
+    pub direction: Direction,
     /// Whether it is text.
     pub is_text: bool,
     /// How many bytes it holds.
@@ -88,27 +88,34 @@ pub struct Sum {
 
 /// The messages of a connection.
 #[derive(Clone, Debug, Default)]
-pub struct Talk {
+pub struct MessageLog {
     /// The latest messages, the last one first.
-    pub lines: VecDeque<Line>,
+    pub lines: VecDeque<LoggedMessage>,
     /// What the page sent.
     pub sent: Sum,
     /// What the page received.
-    pub came: Sum,
+    pub received: Sum,
 }
 
-impl Talk {
+impl MessageLog {
     /// A message was sent or received. Those of a measurement are counted and not shown.
-    pub fn note(&mut self, way: Way, load: &Load, at_ms: f64, is_shown: bool) {
-        let bytes = load.bytes();
-        let sum = if way == Way::Out { &mut self.sent } else { &mut self.came };
+    pub fn record(&mut self, direction: Direction, payload: &Payload, at_ms: f64, is_shown: bool) {
+        let bytes = payload.bytes();
+        let sum = if direction == Direction::Out { &mut self.sent } else { &mut self.received };
         sum.messages += 1;
         sum.bytes += bytes as u64;
-        sum.headers += header(bytes, way);
+        sum.headers += header(bytes, direction);
         if is_shown {
-            let nth = self.sent.messages + self.came.messages;
-            let is_text = matches!(load, Load::Text(_));
-            self.lines.push_front(Line { nth, at_ms, way, is_text, bytes, shown: load.shown() });
+            let nth = self.sent.messages + self.received.messages;
+            let is_text = matches!(payload, Payload::Text(_));
+            self.lines.push_front(LoggedMessage {
+                nth,
+                at_ms,
+                direction,
+                is_text,
+                bytes,
+                shown: payload.shown(),
+            });
             self.lines.truncate(LINES_MOST);
         }
     }
@@ -120,25 +127,25 @@ mod tests {
 
     #[test]
     fn bytes_are_shown_in_hexadecimal() {
-        assert_eq!(Load::Bytes(vec![7, 0xff]).shown(), "07 ff");
+        assert_eq!(Payload::Bytes(vec![7, 0xff]).shown(), "07 ff");
     }
 
     #[test]
     fn frames_add_what_the_rfc_says() {
         // RFC 6455, section 5.7: “Hello” is 7 bytes unmasked and 11 masked; 256 bytes take 4 more and
         // 64 KiB take 10 more, without a mask.
-        assert_eq!((5 + header(5, Way::In), 5 + header(5, Way::Out)), (7, 11));
-        assert_eq!((header(256, Way::In), header(65_536, Way::In)), (4, 10));
+        assert_eq!((5 + header(5, Direction::In), 5 + header(5, Direction::Out)), (7, 11));
+        assert_eq!((header(256, Direction::In), header(65_536, Direction::In)), (4, 10));
     }
 
     #[test]
     fn only_the_latest_are_shown_and_all_are_counted() {
-        let mut talk = Talk::default();
+        let mut log = MessageLog::default();
         for nth in 0..500 {
-            talk.note(Way::Out, &Load::Text("é".repeat(nth)), 0.0, true);
+            log.record(Direction::Out, &Payload::Text("é".repeat(nth)), 0.0, true);
         }
-        assert_eq!((talk.lines.len(), talk.sent.messages), (LINES_MOST, 500));
-        assert_eq!(talk.lines[0].shown.chars().count(), SHOWN_MOST + 1);
-        assert_eq!(talk.lines[0].bytes, 2 * 499);
+        assert_eq!((log.lines.len(), log.sent.messages), (LINES_MOST, 500));
+        assert_eq!(log.lines[0].shown.chars().count(), SHOWN_MOST + 1);
+        assert_eq!(log.lines[0].bytes, 2 * 499);
     }
 }

@@ -1,7 +1,7 @@
 //! Where a user chooses who keeps the rooms.
 
 use super::{Choice, Panel, PanelMsg};
-use crate::chat::real::wanted::Wanted;
+use crate::chat::real::room_link::RoomLink;
 use crate::socket::passage;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use widgets::tag;
@@ -10,9 +10,9 @@ use yew::prelude::*;
 
 impl Panel {
     /// Who keeps the rooms, and what the user has to do first if that is a companion elsewhere.
-    pub(super) fn places(&self, ctx: &Context<Self>) -> Tag {
+    pub(super) fn backend_picker(&self, ctx: &Context<Self>) -> Tag {
         let link = ctx.link();
-        let choices = self.choices(&ctx.props().ground);
+        let choices = self.choices(&ctx.props().context);
         let option = |(choice, label): &(Choice, String)| {
             tag!(option, selected: Some(*choice) == self.choice)
                 .key(label.clone())
@@ -23,12 +23,13 @@ impl Panel {
             PanelMsg::Choose(usize::try_from(index).unwrap_or(0))
         });
         let select = tag!(select).changed(choose).children(choices.iter().map(option));
-        let keeper = tag!(label, class: "socket-entry")
+        let picker = tag!(label, class: "socket-entry")
             .child(tag!(span).text("The rooms are kept by"))
             .child(select);
         let is_elsewhere = self.choice == Some(Choice::Elsewhere);
-        let is_asked = is_elsewhere && self.place.is_none();
-        let linked = Wanted::read(&ctx.props().ground.wanted).ok().and_then(|wanted| wanted.server);
+        let is_asked = is_elsewhere && self.backend.is_none();
+        let linked =
+            RoomLink::read(&ctx.props().context.wanted).ok().and_then(|wanted| wanted.server);
         let note = match self.choice {
             Some(Choice::Tabs) => Some(
                 "No server is needed: one tab keeps the rooms for all. When that tab is closed, \
@@ -40,11 +41,11 @@ impl Panel {
             ),
             _ => None,
         };
-        let first = is_asked.then(|| passage::notice(&self.address, &self.home)).flatten();
+        let first = is_asked.then(|| passage::notice(&self.address, &self.origin)).flatten();
         tag!(div)
             .child(
                 tag!(div, class: "row")
-                    .child(keeper)
+                    .child(picker)
                     .maybe(is_elsewhere.then(|| self.elsewhere(ctx))),
             )
             .child(tag!(div).maybe(note.map(|note| tag!(p, class: "soft").text(note))))
@@ -56,9 +57,9 @@ impl Panel {
         let typed = link.callback(|event: InputEvent| {
             PanelMsg::Address(event.target_unchecked_into::<HtmlInputElement>().value())
         });
-        let calls = link.callback(|()| PanelMsg::Call);
+        let on_connect = link.callback(|()| PanelMsg::Connect);
         let why = self
-            .wrong
+            .invalid
             .as_ref()
             .map(|why| tag!(span, class: "error", role: "alert").text(["✕ ", why, "."].concat()));
         let input = tag!(input, type: "text", spellcheck: "false", autocomplete: "off",
@@ -73,7 +74,7 @@ impl Panel {
         tag!(form, class: "row")
             .on_submit(move |event| {
                 event.prevent_default();
-                calls.emit(());
+                on_connect.emit(());
             })
             .child(label)
             .child(tag!(button, class: "go").text("Connect"))

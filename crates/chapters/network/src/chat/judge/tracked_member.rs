@@ -7,13 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A member of the page.
 #[derive(Default)]
-pub(super) struct Seat {
+pub(super) struct TrackedMember {
     /// Its public id, from the first welcome on.
     pub(super) who: Option<Id>,
     pub(super) is_in: bool,
     pub(super) member: Member<()>,
     /// Its own messages.
-    said: BTreeMap<u64, Said>,
+    sent: BTreeMap<u64, SendState>,
     /// How many of them are not known to be stored.
     pub(super) open: usize,
     /// The positions of its own messages, as far as it was told.
@@ -27,9 +27,9 @@ pub(super) struct Seat {
 
 /// The state of a member's own message.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Said {
+enum SendState {
     /// It may still be stored.
-    Waits,
+    Pending,
     /// It was refused; if it was sent before, it may have been stored all the same.
     Refused,
     /// It is stored at this position.
@@ -48,10 +48,10 @@ pub(super) struct Gap {
     pub(super) line: u64,
 }
 
-impl Seat {
+impl TrackedMember {
     /// It is let into the room. Returns up to where it had received everything, unless this is the
     /// first time.
-    pub(super) fn enter(
+    pub(super) fn join(
         &mut self,
         who: Id,
         from: Position,
@@ -72,35 +72,35 @@ impl Seat {
 
     /// How many of its messages are not answered yet.
     pub(super) fn waits(&self) -> usize {
-        self.said.values().filter(|said| **said == Said::Waits).count()
+        self.sent.values().filter(|state| **state == SendState::Pending).count()
     }
 
-    pub(super) fn say(&mut self, mine: u64) {
-        let said = self.said.entry(mine).or_insert_with(|| {
+    pub(super) fn on_send(&mut self, mine: u64) {
+        let state = self.sent.entry(mine).or_insert_with(|| {
             self.open += 1;
-            Said::Waits
+            SendState::Pending
         });
-        if *said == Said::Refused {
-            *said = Said::Waits;
+        if *state == SendState::Refused {
+            *state = SendState::Pending;
         }
     }
 
     pub(super) fn refuse(&mut self, mine: u64) -> Result<(), String> {
-        let said = self.said.get_mut(&mine).ok_or_else(|| never_said(mine))?;
-        if *said == Said::Waits {
-            *said = Said::Refused;
+        let state = self.sent.get_mut(&mine).ok_or_else(|| never_sent(mine))?;
+        if *state == SendState::Pending {
+            *state = SendState::Refused;
         }
         Ok(())
     }
 
     /// Records the acknowledgement of one of its messages. Returns the position of an earlier acknowledgement, if any.
     pub(super) fn store(&mut self, mine: u64, at: Position) -> Result<Option<Position>, String> {
-        let said = self.said.get_mut(&mine).ok_or_else(|| never_said(mine))?;
+        let state = self.sent.get_mut(&mine).ok_or_else(|| never_sent(mine))?;
         self.claimed.insert(at);
         self.unclaimed.remove(&at);
-        match std::mem::replace(said, Said::Stored(at)) {
-            Said::Stored(before) => Ok(Some(before)),
-            Said::Waits | Said::Refused => {
+        match std::mem::replace(state, SendState::Stored(at)) {
+            SendState::Stored(before) => Ok(Some(before)),
+            SendState::Pending | SendState::Refused => {
                 self.open -= 1;
                 Ok(None)
             }
@@ -114,7 +114,7 @@ impl Seat {
         if self.who != Some(who) || is_older || self.claimed.contains(&at) {
             return Ok(());
         }
-        if self.said.is_empty() {
+        if self.sent.is_empty() {
             return Err(format!("receives message {} as its own, but has sent nothing", at.seq));
         }
         self.unclaimed.insert(at);
@@ -122,6 +122,6 @@ impl Seat {
     }
 }
 
-fn never_said(mine: u64) -> String {
+fn never_sent(mine: u64) -> String {
     format!("gets an answer about its message {mine}, which it has not sent")
 }

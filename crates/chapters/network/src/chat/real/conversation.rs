@@ -9,19 +9,19 @@ use ids::written::Id;
 use std::collections::VecDeque;
 
 /// A member keeps so many messages of a room, and requests older ones.
-const SAID_MOST: usize = 1_000;
+const MESSAGES_MAX: usize = 1_000;
 /// A member counts as typing for so long, in milliseconds, unless it is reported again.
 const TYPING_MS: f64 = 5_000.0;
 /// The least time between two reports that the member is typing, in milliseconds.
-const TELL_TYPING_MS: f64 = 3_000.0;
+const TYPING_INTERVAL_MS: f64 = 3_000.0;
 /// After so long a message that was refused for now is sent again, in milliseconds.
-const PUT_OFF_MS: f64 = 1_500.0;
+const RETRY_MS: f64 = 1_500.0;
 /// A member that gets no answer for so long, in milliseconds, takes the connection for dead.
-const PATIENCE_MS: f64 = 15_000.0;
+const TIMEOUT_MS: f64 = 15_000.0;
 
 /// A room as a member sees it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Talk {
+pub struct Conversation {
     /// The room.
     pub room: RoomName,
     /// What it has received, and which of its own messages are not acknowledged.
@@ -47,15 +47,15 @@ pub struct Talk {
     /// Why the room refuses the member, or its messages for now.
     pub refused: Option<String>,
     /// The messages that could not be sent.
-    pub undone: Vec<Undone>,
+    pub failed: Vec<FailedMessage>,
     /// What has happened to the stream since the member left, where the user should know.
     pub resumed: Resumed,
     /// Stored, and not received yet.
-    settled: Vec<(Position, Text)>,
+    acknowledged: Vec<(Position, Text)>,
     /// The ids of pending messages whose text has already arrived in the stream, before their acknowledgement.
     echoed: Vec<u64>,
     typing: Vec<(Id, f64)>,
-    told_typing_ms: f64,
+    typing_sent_ms: f64,
     due_ms: Option<f64>,
     waits_since_ms: Option<f64>,
 }
@@ -63,7 +63,7 @@ pub struct Talk {
 /// A message that could not be sent.
 #[derive(Clone, Debug, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Undone {
+pub struct FailedMessage {
     /// Its text.
     pub text: Text,
     /// The member's own number for it.
@@ -72,7 +72,7 @@ pub struct Undone {
     pub why: String,
 }
 
-impl Undone {
+impl FailedMessage {
     /// Why a message was not sent, for its author.
     pub fn reason(why: Refusal, text: String) -> String {
         match why {
@@ -88,24 +88,28 @@ impl Undone {
 
 /// The state of one of the member's own messages that is not in the stream yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Own {
+pub enum SendStatus {
     /// It is not acknowledged.
-    Waits,
+    Pending,
     /// It is.
     Stored,
 }
 
-impl Talk {
+impl Conversation {
     /// A room that the member was never in. Its own numbers begin with the machine's clock, so that
     /// no earlier visit under the same key has given them.
-    pub fn new(room: RoomName, now_ms: f64) -> Talk {
+    pub fn new(room: RoomName, now_ms: f64) -> Conversation {
         let first = now_ms as u64;
-        Talk::restored(room, Member::restored(Position::START, first, VecDeque::new()), first)
+        Conversation::restored(
+            room,
+            Member::restored(Position::START, first, VecDeque::new()),
+            first,
+        )
     }
 
     /// A room that the member resumes.
-    pub fn restored(room: RoomName, member: Member<Text>, sent: u64) -> Talk {
-        Talk {
+    pub fn restored(room: RoomName, member: Member<Text>, sent: u64) -> Conversation {
+        Conversation {
             room,
             member,
             sent,
@@ -118,12 +122,12 @@ impl Talk {
             mark: None,
             is_waiting: false,
             refused: None,
-            undone: Vec::new(),
+            failed: Vec::new(),
             resumed: Resumed::Whole,
-            settled: Vec::new(),
+            acknowledged: Vec::new(),
             echoed: Vec::new(),
             typing: Vec::new(),
-            told_typing_ms: f64::MIN,
+            typing_sent_ms: f64::MIN,
             due_ms: None,
             waits_since_ms: None,
         }
@@ -136,10 +140,11 @@ impl Talk {
 
     /// The member's own messages that are shown below the stream: those that wait, and those that
     /// are stored and were not received yet.
-    pub fn pending(&self) -> impl Iterator<Item = (u64, &Text, Own)> {
-        let settled = self.settled.iter().map(|(at, text)| (at.id.get(), text, Own::Stored));
+    pub fn pending(&self) -> impl Iterator<Item = (u64, &Text, SendStatus)> {
+        let acknowledged =
+            self.acknowledged.iter().map(|(at, text)| (at.id.get(), text, SendStatus::Stored));
         let waits = self.member.pending().filter(|pending| !self.echoed.contains(&pending.mine));
-        settled.chain(waits.map(|pending| (pending.mine, &pending.said, Own::Waits)))
+        acknowledged.chain(waits.map(|pending| (pending.mine, &pending.said, SendStatus::Pending)))
     }
 
     /// How many messages of others the user has not read.
@@ -149,12 +154,12 @@ impl Talk {
     }
 
     /// The user comes back to the room: new messages are marked.
-    pub fn come_back(&mut self) {
+    pub fn mark_unread(&mut self) {
         self.mark = (self.unread() > 0).then_some(self.read);
     }
 
     /// Marks all received messages as read.
-    pub fn look(&mut self) {
+    pub fn mark_read(&mut self) {
         self.read = self.member.heard().seq;
     }
 
@@ -167,7 +172,7 @@ impl Talk {
     }
 
     /// Whether anybody is typing, or has just stopped, so that the display may change.
-    pub fn has_writers(&mut self, now_ms: f64) -> bool {
+    pub fn has_typists(&mut self, now_ms: f64) -> bool {
         let had = !self.typing.is_empty();
         self.typing.retain(|(_, until)| *until > now_ms);
         had
@@ -179,7 +184,7 @@ impl Talk {
             (false, false, None, None);
         self.here.clear();
         self.typing.clear();
-        self.told_typing_ms = f64::MIN;
+        self.typing_sent_ms = f64::MIN;
     }
 
     /// It is let in.
@@ -189,7 +194,7 @@ impl Talk {
         if resumed != Resumed::Whole || is_first {
             self.said.clear();
             self.echoed.clear();
-            self.settled.clear();
+            self.acknowledged.clear();
             self.has_older = from.seq > 0;
         }
         if resumed == Resumed::Anew {
@@ -199,11 +204,11 @@ impl Talk {
         self.member.joined(resumed, from);
         (self.who, self.here, self.is_in, self.refused) = (Some(who), here, true, None);
         self.is_waiting = false;
-        self.hear(past);
+        self.receive(past);
     }
 
     /// New messages have arrived. `false` when one before them is missing.
-    pub fn hear(&mut self, all: Vec<Said>) -> bool {
+    pub fn receive(&mut self, all: Vec<Said>) -> bool {
         for said in all {
             match self.member.hear(said.at()) {
                 Delivery::Next => self.push(said),
@@ -215,7 +220,7 @@ impl Talk {
     }
 
     fn push(&mut self, said: Said) {
-        self.settled.retain(|(at, _)| at.seq > said.seq);
+        self.acknowledged.retain(|(at, _)| at.seq > said.seq);
         self.typing.retain(|(who, _)| *who != said.who);
         if Some(said.who) == self.who {
             // The acknowledgement may arrive a little later; until then the message is shown once.
@@ -226,7 +231,7 @@ impl Talk {
             self.echoed.extend(mine.map(|pending| pending.mine));
         }
         self.said.push_back(said);
-        if self.said.len() > SAID_MOST {
+        if self.said.len() > MESSAGES_MAX {
             self.said.pop_front();
             self.has_older = true;
         }
@@ -234,27 +239,27 @@ impl Talk {
 
     /// A message of its own is stored.
     pub fn stored(&mut self, mine: u64, at: Position) {
-        let Some(Pending { said, .. }) = self.over(mine) else { return };
+        let Some(Pending { said, .. }) = self.take_pending(mine) else { return };
         if at.seq > self.member.heard().seq {
-            self.settled.push((at, said));
+            self.acknowledged.push((at, said));
         }
     }
 
     /// A message of its own could not be sent.
-    pub fn undo(&mut self, mine: u64, why: String) {
-        if let Some(Pending { said, .. }) = self.over(mine) {
-            self.undone.push(Undone { text: said, mine, why });
+    pub fn fail(&mut self, mine: u64, why: String) {
+        if let Some(Pending { said, .. }) = self.take_pending(mine) {
+            self.failed.push(FailedMessage { text: said, mine, why });
         }
     }
 
-    fn over(&mut self, mine: u64) -> Option<Pending<Text>> {
+    fn take_pending(&mut self, mine: u64) -> Option<Pending<Text>> {
         self.echoed.retain(|echoed| *echoed != mine);
         (self.waits_since_ms, self.refused) = (None, None);
         self.member.over(mine)
     }
 
     /// Older messages have arrived.
-    pub fn older(&mut self, past: Vec<Said>, has_more: bool) {
+    pub fn prepend_older(&mut self, past: Vec<Said>, has_more: bool) {
         let first = self.said.front().map_or(self.member.heard().seq + 1, |said| said.seq);
         self.has_older = has_more;
         let older = past.into_iter().rev().filter(|said| said.seq < first);
@@ -262,24 +267,24 @@ impl Talk {
     }
 
     /// Requests older messages.
-    pub fn ask_older(&self, most: u32) -> Ask {
+    pub fn request_older(&self, most: u32) -> Ask {
         let before = self.said.front().map_or(self.member.heard().seq + 1, |said| said.seq);
         Ask::Past { room: self.room.clone(), before, most }
     }
 
     /// A member has joined.
-    pub fn came(&mut self, person: Person) {
-        self.left(person.who);
+    pub fn on_joined(&mut self, person: Person) {
+        self.on_left(person.who);
         self.here.push(person);
     }
 
     /// A member has left.
-    pub fn left(&mut self, who: Id) {
+    pub fn on_left(&mut self, who: Id) {
         self.here.retain(|person| person.who != who);
     }
 
     /// A member is typing.
-    pub fn types(&mut self, who: Id, now_ms: f64) {
+    pub fn on_typing(&mut self, who: Id, now_ms: f64) {
         self.typing.retain(|(other, _)| *other != who);
         if Some(who) != self.who {
             self.typing.push((who, now_ms + TYPING_MS));
@@ -287,45 +292,45 @@ impl Talk {
     }
 
     /// The member is typing: returns the report for the others, where one is due.
-    pub fn write(&mut self, now_ms: f64) -> Option<Ask> {
-        if !self.is_in || now_ms - self.told_typing_ms < TELL_TYPING_MS {
+    pub fn typing_report(&mut self, now_ms: f64) -> Option<Ask> {
+        if !self.is_in || now_ms - self.typing_sent_ms < TYPING_INTERVAL_MS {
             return None;
         }
-        self.told_typing_ms = now_ms;
+        self.typing_sent_ms = now_ms;
         Some(Ask::Typing { room: self.room.clone() })
     }
 
     /// Sends a message: at once if the member is in the room, else as soon as it is. It waits behind messages whose
     /// retry is scheduled, so that it does not overtake them.
-    pub fn say(&mut self, text: Text) -> Option<Ask> {
-        self.told_typing_ms = f64::MIN;
+    pub fn send(&mut self, text: Text) -> Option<Ask> {
+        self.typing_sent_ms = f64::MIN;
         self.member.say(text);
         if !self.is_in || self.due_ms.is_some() {
             return None;
         }
-        self.say_again().pop()
+        self.resend_pending().pop()
     }
 
     /// Sends the pending messages that were not sent over this connection. Each carries the
     /// position of the member when it was first sent: it may have been stored after that.
-    pub fn say_again(&mut self) -> Vec<Ask> {
+    pub fn resend_pending(&mut self) -> Vec<Ask> {
         self.member.send(self.sent);
         let room = &self.room;
-        let ask = |pending: &Pending<Text>| Ask::Say {
+        let request = |pending: &Pending<Text>| Ask::Say {
             room: room.clone(),
             mine: pending.mine,
             since: Some(pending.since),
             text: pending.said.clone(),
         };
-        let asks = self.member.pending().map(ask).collect();
+        let requests = self.member.pending().map(request).collect();
         self.sent = self.member.last();
-        asks
+        requests
     }
 
     /// Schedules a retry after a temporary refusal.
-    pub fn put_off(&mut self, why: String, now_ms: f64) {
+    pub fn schedule_retry(&mut self, why: String, now_ms: f64) {
         self.refused = Some(why);
-        self.due_ms = Some(now_ms + PUT_OFF_MS);
+        self.due_ms = Some(now_ms + RETRY_MS);
     }
 
     /// Whether the scheduled retry is due. If so, it is cleared.
@@ -340,6 +345,6 @@ impl Talk {
             self.waits_since_ms = None;
             return false;
         }
-        now_ms - *self.waits_since_ms.get_or_insert(now_ms) > PATIENCE_MS
+        now_ms - *self.waits_since_ms.get_or_insert(now_ms) > TIMEOUT_MS
     }
 }

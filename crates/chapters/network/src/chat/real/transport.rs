@@ -1,14 +1,14 @@
 //! The transport between a member and its rooms: a WebSocket to a companion, or a channel to another tab of the
 //! browser. Both look the same to the member.
 
-use super::tabs::TabLine;
+use super::tabs::TabConnection;
 use crate::chat::protocol::{Ask, Tell};
 use crate::socket::{CloseReason, Connection, Event as SocketEvent};
 use yew::{AttrValue, Callback};
 
 /// Who keeps the rooms.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Place {
+pub enum Backend {
     /// A companion, by the address of its chat.
     Server(AttrValue),
     /// The tabs of this browser.
@@ -21,20 +21,20 @@ pub enum Event {
     /// It is open.
     Open,
     /// A message of the server has arrived.
-    Tell(Tell),
+    Message(Tell),
     /// Something arrived that is not part of the protocol, and what is wrong with it.
-    Garbled(String),
+    Malformed(String),
     /// It is closed.
     Closed(CloseReason),
 }
 
 /// Why there is no connection, and none is being opened.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Off {
+pub enum OfflineReason {
     /// No attempt has been made yet, or the next one is scheduled.
-    Begins,
+    Starting,
     /// The user has closed it.
-    Cut,
+    ByUser,
     /// The member has joined from elsewhere.
     Replaced,
     /// It cannot be opened.
@@ -42,45 +42,47 @@ pub enum Off {
 }
 
 /// A connection to the rooms. It is closed when this value is dropped.
-pub enum Line {
+pub enum Transport {
     /// To a companion.
     Server(Connection),
     /// To the tab that keeps the rooms.
-    Tabs(TabLine),
+    Tabs(TabConnection),
 }
 
-impl Line {
+impl Transport {
     /// Begins to connect.
     ///
     /// # Errors
     /// What prevents even the attempt.
-    pub fn open(place: &Place, on: Callback<Event>) -> Result<Line, String> {
-        match place {
-            Place::Server(address) => Connection::open(address, on.reform(heard)).map(Line::Server),
-            Place::Tabs => TabLine::open(on).map(Line::Tabs),
+    pub fn open(backend: &Backend, on: Callback<Event>) -> Result<Transport, String> {
+        match backend {
+            Backend::Server(address) => {
+                Connection::open(address, on.reform(decode)).map(Transport::Server)
+            }
+            Backend::Tabs => TabConnection::open(on).map(Transport::Tabs),
         }
     }
 
     /// Sends a request.
-    pub fn ask(&self, ask: &Ask) {
+    pub fn send(&self, request: &Ask) {
         match self {
             // A request is made of checked parts, and can always be written.
-            Line::Server(connection) => {
-                let _ = serde_json::to_string(ask).map(|text| connection.text(&text));
+            Transport::Server(connection) => {
+                let _ = serde_json::to_string(request).map(|text| connection.text(&text));
             }
-            Line::Tabs(line) => line.ask(ask.clone()),
+            Transport::Tabs(tabs) => tabs.send(request.clone()),
         }
     }
 }
 
-fn heard(event: SocketEvent) -> Event {
+fn decode(event: SocketEvent) -> Event {
     match event {
         SocketEvent::Open => Event::Open,
         SocketEvent::Text(text) => match serde_json::from_str(&text) {
-            Ok(tell) => Event::Tell(tell),
-            Err(why) => Event::Garbled(why.to_string()),
+            Ok(message) => Event::Message(message),
+            Err(why) => Event::Malformed(why.to_string()),
         },
-        SocketEvent::Bytes(_) => Event::Garbled("it sent bytes instead of text".to_owned()),
-        SocketEvent::Closed(farewell) => Event::Closed(farewell),
+        SocketEvent::Bytes(_) => Event::Malformed("it sent bytes instead of text".to_owned()),
+        SocketEvent::Closed(close_reason) => Event::Closed(close_reason),
     }
 }
