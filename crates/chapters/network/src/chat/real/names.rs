@@ -25,7 +25,7 @@ const NAMES: [&str; 12] = [
     "Whitfield",
 ];
 
-/// So many milliseconds are between two looks whether a key is free.
+/// The time between two attempts to lock a key, in milliseconds.
 const CLAIM_MS: u32 = 100;
 
 #[wasm_bindgen]
@@ -53,18 +53,18 @@ pub fn key() -> Key {
     Key::try_from(digits).expect("hexadecimal digits are within bounds")
 }
 
-/// Makes sure that no other tab is the member of this key, for a copied tab has a copy of the
-/// storage. `claimed` gets the result after at most so many `looks`.
-pub fn claim(key: &Key, claimed: Callback<Option<Held>>, looks: u32) {
-    look_for(["faultline chat member ", key].concat(), claimed, looks);
+/// Locks a key, so that no other tab acts as this member: a duplicated tab has a copy of the storage. `claimed` gets
+/// the result after at most `attempts` attempts.
+pub fn claim(key: &Key, claimed: Callback<Option<Held>>, attempts: u32) {
+    try_lock(["faultline chat member ", key].concat(), claimed, attempts);
 }
 
-fn look_for(lock: String, claimed: Callback<Option<Held>>, looks: u32) {
+fn try_lock(lock: String, claimed: Callback<Option<Held>>, attempts: u32) {
     spawn_local(async move {
         let held = web_lock::hold_if_free(&lock).await;
-        if held.is_some() || looks <= 1 || !web_lock::is_there() {
+        if held.is_some() || attempts <= 1 || !web_lock::is_there() {
             return claimed.emit(held);
         }
-        Timeout::new(CLAIM_MS, move || look_for(lock, claimed, looks - 1)).forget();
+        Timeout::new(CLAIM_MS, move || try_lock(lock, claimed, attempts - 1)).forget();
     });
 }

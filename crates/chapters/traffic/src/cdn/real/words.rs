@@ -1,12 +1,12 @@
-//! What was foreseen, in words.
+//! Predictions in words.
 
 use super::cache_status::Outcome;
 use super::prediction::Prediction;
 use http_cache::policy::Refusal;
 
-/// What the rules say of the next answer.
-pub fn foretold(foreseen: Prediction) -> String {
-    match foreseen {
+/// What the rules predict for the next response.
+pub fn describe(predicted: Prediction) -> String {
+    match predicted {
         Prediction::Hit(left) => ["a hit, fresh for another ", &left.to_string(), " s"].concat(),
         Prediction::Miss => "a miss, unless another client has asked before".to_owned(),
         Prediction::NotKept(Refusal::Useless) => {
@@ -24,9 +24,9 @@ pub fn foretold(foreseen: Prediction) -> String {
     }
 }
 
-/// Whether it came as foreseen; where it did not, what the rules had said.
-pub fn judged(foreseen: Prediction, outcome: Outcome) -> &'static str {
-    match (foreseen, outcome) {
+/// Says whether the outcome was as predicted, and if not, what the prediction was.
+pub fn compare(predicted: Prediction, outcome: Outcome) -> &'static str {
+    match (predicted, outcome) {
         (Prediction::Hit(_), Outcome::Hit)
         | (Prediction::Miss | Prediction::NotKept(_), Outcome::Miss)
         | (Prediction::Revalidating, Outcome::Stale)

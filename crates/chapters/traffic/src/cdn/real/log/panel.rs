@@ -1,22 +1,22 @@
-//! The panel: it hires the worker, and gathers what that finds.
+//! The panel: it starts the worker, and collects its results.
 
 use js_sys::Array;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
 use super::draw;
-use super::reply::{Held, Reply};
+use super::reply::{LogSummary, Reply};
 use crate::cdn::trace::{By, Contender, Point};
 use lab_kit::web::real::{Heard, Hired, PanelContext};
 
 /// Properties of [`Panel`].
 #[derive(Properties, PartialEq)]
 pub struct PanelProps {
-    /// On what it stands.
-    pub ground: PanelContext,
+    /// What the page gives it.
+    pub context: PanelContext,
 }
 
-/// What a person wants, or the worker says.
+/// A user's action, or a message from the worker.
 pub enum PanelMsg {
     /// A file, or the sample where there is none.
     Open(Option<File>),
@@ -28,20 +28,20 @@ pub enum PanelMsg {
     By(By),
     /// The share of the requests or of the bytes.
     Share(By),
-    /// The worker is heard.
-    Heard(Heard),
+    /// An event from the worker.
+    Worker(Heard),
 }
 
-/// How far it is.
+/// The progress of the measurement.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Phase {
     /// There is no log.
     Idle,
     /// So many bytes are read.
     Reading(f64),
-    /// Caches are being run.
+    /// The caches are being simulated.
     Measuring,
-    /// All have been.
+    /// All caches have been simulated.
     Done,
     /// It could not be done, and why.
     Failed(String),
@@ -56,17 +56,17 @@ pub struct Panel {
     pub file: Option<File>,
     /// The file's format, as `--format` takes it. It is detected if this is empty.
     format: String,
-    /// How far it is.
+    /// The progress of the measurement.
     pub phase: Phase,
     /// Whether something is dragged over it.
     pub is_hovered: bool,
     /// What the log holds, once it is read.
-    pub held: Option<Held>,
+    pub summary: Option<LogSummary>,
     /// By objects, and by bytes.
     pub curves: [Curves; 2],
     /// How sizes are given.
     pub by: By,
-    /// Of what a share is shown.
+    /// Whether the hit ratio counts requests or bytes.
     pub share: By,
     worker: Option<Hired>,
 }
@@ -81,7 +81,7 @@ impl Component for Panel {
             format: String::new(),
             phase: Phase::Idle,
             is_hovered: false,
-            held: None,
+            summary: None,
             curves: Default::default(),
             by: By::Objects,
             share: By::Objects,
@@ -103,10 +103,10 @@ impl Component for Panel {
             }
             PanelMsg::By(by) => self.by = by,
             PanelMsg::Share(share) => self.share = share,
-            PanelMsg::Heard(Heard::Ready) => self.order(),
-            PanelMsg::Heard(Heard::Broke(why)) => self.end(Phase::Failed(why)),
-            PanelMsg::Heard(Heard::Said(said)) => match Reply::read(&said) {
-                Some(reply) => self.hear(reply),
+            PanelMsg::Worker(Heard::Ready) => self.send_job(),
+            PanelMsg::Worker(Heard::Broke(why)) => self.end(Phase::Failed(why)),
+            PanelMsg::Worker(Heard::Said(message)) => match Reply::read(&message) {
+                Some(reply) => self.on_reply(reply),
                 None => self.end(Phase::Failed("the worker says what cannot be read".to_owned())),
             },
         }
@@ -114,21 +114,21 @@ impl Component for Panel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        draw::draw(self, ctx.props().ground.width, ctx.link()).into()
+        draw::draw(self, ctx.props().context.width, ctx.link()).into()
     }
 }
 
 impl Panel {
-    /// Begins again: what was under way ends with its worker.
+    /// Starts a new measurement. A running one ends, because its worker is dropped.
     fn open(&mut self, ctx: &Context<Self>, file: Option<File>) {
         self.is_hovered = false;
         self.file = file;
-        self.held = None;
+        self.summary = None;
         self.curves = Default::default();
         self.by = By::Objects;
         self.share = By::Objects;
-        let hired = ctx.props().ground.hire.worker(ctx.link().callback(PanelMsg::Heard));
-        match hired {
+        let started = ctx.props().context.hire.worker(ctx.link().callback(PanelMsg::Worker));
+        match started {
             Ok(worker) => {
                 self.worker = Some(worker);
                 self.phase = Phase::Reading(0.0);
@@ -137,19 +137,19 @@ impl Panel {
         }
     }
 
-    fn order(&mut self) {
+    fn send_job(&mut self) {
         let file = self.file.as_ref().map(Into::into).unwrap_or_default();
-        let order = Array::of2(&file, &self.format.as_str().into());
-        if let Some(Err(why)) = self.worker.as_ref().map(|worker| worker.order(&order)) {
+        let job = Array::of2(&file, &self.format.as_str().into());
+        if let Some(Err(why)) = self.worker.as_ref().map(|worker| worker.order(&job)) {
             self.end(Phase::Failed(why));
         }
     }
 
-    fn hear(&mut self, reply: Reply) {
+    fn on_reply(&mut self, reply: Reply) {
         match reply {
             Reply::Read(bytes) => self.phase = Phase::Reading(bytes),
-            Reply::Held(held) => {
-                self.held = Some(held);
+            Reply::Summary(summary) => {
+                self.summary = Some(summary);
                 self.phase = Phase::Measuring;
             }
             Reply::Point { is_bytes, who, capacity, hits, bytes } => {
