@@ -16,7 +16,7 @@ use ferroid::id::SnowflakeTwitterId;
 use ferroid::time::{MonotonicClock, TWITTER_EPOCH, TimeSource};
 use ids::id::{Clock, ClockBack, Generator, SystemClock};
 use ids::layout::TWITTER;
-use ids::places::{Measured, Shape, Twitter};
+use ids::places::{RuntimeLayout, Shape, Twitter};
 use snowflake_me::Snowflake;
 use std::fs;
 use std::hint::spin_loop;
@@ -140,7 +140,7 @@ type Peer = (&'static str, fn(u64, u64) -> Taken);
 const FREE: [Peer; 4] = [
     ("faultline", |threads, ids| ours(threads, ids, Twitter::default(), Free)),
     ("faultline, layout chosen later", |threads, ids| {
-        ours(threads, ids, Measured::from(TWITTER), Free)
+        ours(threads, ids, RuntimeLayout::from(TWITTER), Free)
     }),
     ("ferroid", |threads, ids| ferroid(threads, ids, Free, |_| spin_loop())),
     ("snowflake_me", |threads, ids| snowflake_me(threads, ids, Some(|| Free.unix_ms()))),

@@ -14,8 +14,8 @@
 use crate::demo_origin::{self, DemoOrigin};
 use crate::head::{Head, write};
 use crate::policy::{
-    CacheStatus, Exchange, Fault, Forwarded, Request, RequestDirectives, Response, Reuse, Rules,
-    Terms, keep, passing, validation, withheld,
+    CachePolicy, CacheStatus, Exchange, Fault, Forwarded, Request, RequestDirectives, Response,
+    Reuse, Rules, keep, passing, validation, withheld,
 };
 
 /// The cache's name in `Cache-Status`.
@@ -44,7 +44,7 @@ struct Stored {
     status: u16,
     fields: Vec<(String, String)>,
     exchange: Exchange,
-    terms: Terms,
+    cache_policy: CachePolicy,
 }
 
 impl Stored {
@@ -64,10 +64,10 @@ impl Stored {
         let asked =
             Request { method: request.word(0), path: request.word(1), fields: &request.fields };
         let response = Response { status, fields: &fields };
-        let terms = keep(&Rules::default(), &asked, &response, exchange);
-        let terms =
-            terms.map_err(|refusal| http_cache::reasons::refusal_word(refusal, &response))?;
-        Ok(Stored { status, fields, exchange, terms })
+        let cache_policy = keep(&Rules::default(), &asked, &response, exchange);
+        let cache_policy = cache_policy
+            .map_err(|refusal| http_cache::reasons::refusal_word(refusal, &response))?;
+        Ok(Stored { status, fields, exchange, cache_policy })
     }
 
     /// Its fields without those that speak of one connection or are for one client.
@@ -84,8 +84,12 @@ impl Stored {
     fn head(&self, told: CacheStatus, now_ms: i64) -> String {
         let mut fields = self.kept();
         fields.retain(|(name, _)| name != "age");
-        fields.push(("age".to_owned(), self.terms.age_s(now_ms).to_string()));
-        head(self.status, fields, CacheStatus { left_s: Some(self.terms.left_s(now_ms)), ..told })
+        fields.push(("age".to_owned(), self.cache_policy.age_s(now_ms).to_string()));
+        head(
+            self.status,
+            fields,
+            CacheStatus { left_s: Some(self.cache_policy.left_s(now_ms)), ..told },
+        )
     }
 }
 
@@ -99,14 +103,14 @@ fn head(status: u16, mut fields: Vec<(String, String)>, told: CacheStatus) -> St
 
 fn plan(request: &Head, stored: Option<&Stored>, now_ms: i64) -> String {
     let Some(stored) = stored else { return "forward\n".to_owned() };
-    let how = match stored.terms.reuse(&RequestDirectives::of(&request.fields), now_ms) {
+    let how = match stored.cache_policy.reuse(&RequestDirectives::of(&request.fields), now_ms) {
         Reuse::Validate if !validation::can_confirm(stored.status) => {
             return "forward\n".to_owned();
         }
         Reuse::Validate => {
             let mut text = "forward\n".to_owned();
             let conditions =
-                validation::conditions_for(&request.fields, &stored.fields, &stored.terms);
+                validation::conditions_for(&request.fields, &stored.fields, &stored.cache_policy);
             let text_of = |value| String::from_utf8_lossy(value);
             let conditions: Vec<_> =
                 conditions.map(|(name, value)| (name, text_of(value))).collect();
@@ -123,7 +127,7 @@ fn settle(request: &Head, stored: Option<Stored>, came: Head, exchange: Exchange
     let now_ms = exchange.answered_ms;
     let forwarded = Some(match &stored {
         None => Forwarded::UriMiss,
-        Some(stored) if stored.terms.is_fresh(now_ms) => Forwarded::Request,
+        Some(stored) if stored.cache_policy.is_fresh(now_ms) => Forwarded::Request,
         Some(_) => Forwarded::Stale,
     });
     let status = came.word(0).parse::<u16>().ok();
@@ -133,7 +137,7 @@ fn settle(request: &Head, stored: Option<Stored>, came: Head, exchange: Exchange
         Some(_) => None,
     };
     if let (Some((fault, detail)), Some(stored)) = (fault, &stored)
-        && stored.terms.outlives(fault, now_ms)
+        && stored.cache_policy.outlives(fault, now_ms)
     {
         let told =
             CacheStatus { forwarded, status, detail: Some(detail), ..CacheStatus::default() };

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use axum::http::{HeaderMap, HeaderName, Response, StatusCode, header};
-use http_cache::policy::{RequestDirectives, Reuse, Terms, passing, withheld};
+use http_cache::policy::{CachePolicy, RequestDirectives, Reuse, passing, withheld};
 use tokio::sync::SetOnce;
 
 use super::body::Awaited;
@@ -35,8 +35,10 @@ impl FetchResult {
     /// Whether a response that may be in the store answers only the request that the origin has seen.
     pub fn is_personal(&self, now_ms: i64) -> bool {
         match self {
-            Self::Streaming(streaming) => !streaming.terms.serves_waiters(now_ms),
-            Self::Stored(stored, ReuseReason::Validated) => !stored.terms.serves_waiters(now_ms),
+            Self::Streaming(streaming) => !streaming.cache_policy.serves_waiters(now_ms),
+            Self::Stored(stored, ReuseReason::Validated) => {
+                !stored.cache_policy.serves_waiters(now_ms)
+            }
             Self::Stored(_, ReuseReason::ValidatedForOne(_)) => true,
             Self::Stored(_, ReuseReason::StaleIfError(_) | ReuseReason::Disconnected)
             | Self::Private(_)
@@ -51,7 +53,7 @@ pub struct Streaming {
     /// Status and fields.
     pub head: Head,
     /// The freshness rules under which it will be stored.
-    pub terms: Terms,
+    pub cache_policy: CachePolicy,
     /// The body, as far as it has come.
     pub fill: Arc<Fill>,
 }
@@ -134,7 +136,8 @@ impl Fetch {
         match self.result.get() {
             None => true,
             Some(FetchResult::Streaming(streaming)) => {
-                streaming.terms.reuse(&RequestDirectives::default(), now_ms) != Reuse::Validate
+                streaming.cache_policy.reuse(&RequestDirectives::default(), now_ms)
+                    != Reuse::Validate
             }
             Some(_) => false,
         }

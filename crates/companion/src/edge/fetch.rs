@@ -33,7 +33,7 @@ impl Edge {
             let found = self.0.store.find(site, path.as_str(), headers, now_ms);
             let why = reason(&found, now_ms);
             if let Some(stored) = &found.stored {
-                match stored.terms.reuse(&directives, now_ms) {
+                match stored.cache_policy.reuse(&directives, now_ms) {
                     Reuse::Fresh | Reuse::Stale => {
                         return self.serve(stored, request, None);
                     }
@@ -44,7 +44,7 @@ impl Edge {
                     }
                     Reuse::Validate
                         if stored.is_backing_off(now_ms)
-                            && stored.terms.outlives(Fault::Disconnected, now_ms) =>
+                            && stored.cache_policy.outlives(Fault::Disconnected, now_ms) =>
                     {
                         return self.serve(stored, request, Some("origin-failed"));
                     }
@@ -63,7 +63,7 @@ impl Edge {
             let private_until_ms = found.private_until_ms;
             let is_private = wants_part || private_until_ms.is_some();
             is_personal |=
-                found.stored.as_ref().is_some_and(|stored| stored.terms.is_never_fresh());
+                found.stored.as_ref().is_some_and(|stored| stored.cache_policy.is_never_fresh());
             let is_alone = wait == WAITS_MAX
                 || is_private
                 || is_personal
@@ -122,7 +122,7 @@ impl Edge {
         detail: Option<&'static str>,
     ) -> Answer {
         let now_ms = self.0.clock.now_ms();
-        let left_s = Some(stored.terms.left_s(now_ms));
+        let left_s = Some(stored.cache_policy.left_s(now_ms));
         self.answer_stored(
             stored,
             request,
@@ -139,7 +139,7 @@ impl Edge {
         let now_ms = self.0.clock.now_ms();
         let response =
             stored.answer(request.method, request.headers, &self.0.name, &cache_status, now_ms);
-        Answer { response, cache_status, age_s: Some(stored.terms.age_s(now_ms)) }
+        Answer { response, cache_status, age_s: Some(stored.cache_policy.age_s(now_ms)) }
     }
 
     /// Revalidates a stored response in the background, unless another request does so already.
@@ -210,7 +210,7 @@ impl Edge {
         let streaming = match result {
             FetchResult::Streaming(streaming) => streaming,
             FetchResult::Stored(stored, how) => {
-                let left_s = Some(stored.terms.left_s(self.0.clock.now_ms()));
+                let left_s = Some(stored.cache_policy.left_s(self.0.clock.now_ms()));
                 let (status, detail) = match how {
                     ReuseReason::Validated => (Some(304), detail),
                     ReuseReason::ValidatedForOne(why) => (Some(304), Some(why)),
@@ -223,10 +223,10 @@ impl Edge {
             FetchResult::Failed(failure) => return Some(self.fail(failure, why)),
             FetchResult::Private(_) => return None,
         };
-        let Streaming { head, terms, fill } = &*streaming;
+        let Streaming { head, cache_policy, fill } = &*streaming;
         let reader = fill.join()?;
         let cache_status = CacheStatus { is_stored: true, ..cache_status };
-        let age_s = terms.age_s(self.0.clock.now_ms());
+        let age_s = cache_policy.age_s(self.0.clock.now_ms());
         let mut headers = head.answer(&self.0.name, &cache_status, Some(age_s));
         let (request_fields, fields) = (Map(request.headers), Map(&head.headers));
         let is_ok = head.status == StatusCode::OK;
@@ -253,7 +253,7 @@ impl Edge {
 /// Why a request goes to the origin.
 fn reason(found: &Found, now_ms: i64) -> Forwarded {
     match &found.stored {
-        Some(stored) if stored.terms.is_fresh(now_ms) => Forwarded::Request,
+        Some(stored) if stored.cache_policy.is_fresh(now_ms) => Forwarded::Request,
         Some(_) => Forwarded::Stale,
         None if found.varies => Forwarded::VaryMiss,
         None => Forwarded::UriMiss,

@@ -45,12 +45,14 @@ impl Edge {
         let stored = self.0.store.get(&site, request.path?, &fields)?;
         let now_ms = self.0.clock.now_ms();
         if stored.head.status != StatusCode::OK
-            || stored.terms.reuse(&self.directives(&fields), now_ms) != Reuse::Fresh
+            || stored.cache_policy.reuse(&self.directives(&fields), now_ms) != Reuse::Fresh
         {
             return None;
         }
-        let cache_status =
-            CacheStatus { left_s: Some(stored.terms.left_s(now_ms)), ..CacheStatus::default() };
+        let cache_status = CacheStatus {
+            left_s: Some(stored.cache_policy.left_s(now_ms)),
+            ..CacheStatus::default()
+        };
         stored.write_head(head, &self.0.name, &cache_status, now_ms);
         self.0.reporter.metrics().answered(Outcome::of(&cache_status));
         Some(stored)

@@ -8,7 +8,7 @@ use std::time::{Duration, UNIX_EPOCH};
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, Response, StatusCode, header};
 use bytes::Bytes;
 use http_body_util::BodyExt;
-use http_cache::policy::{self, Exchange, Fault, Forwarded, Refusal, Terms, validation};
+use http_cache::policy::{self, CachePolicy, Exchange, Fault, Forwarded, Refusal, validation};
 use http_cache::reasons::refusal_word;
 use hyper::body::Body as _;
 use tokio::task::JoinHandle;
@@ -204,7 +204,7 @@ impl Edge {
     /// Whether a stale response may be served although the origin failed. If so, the edge backs off from the origin.
     fn outlives(&self, old: &Stored, fault: Fault) -> bool {
         let now_ms = self.0.clock.now_ms();
-        let outlives = old.terms.outlives(fault, now_ms);
+        let outlives = old.cache_policy.outlives(fault, now_ms);
         if outlives {
             old.back_off(now_ms + BACKOFF_MS);
         }
@@ -232,10 +232,10 @@ impl Edge {
         }
         let status = old.head.status;
         let kept = self.check_storable(fetch, status, &headers, requested_ms);
-        let terms = kept.unwrap_or(old.terms);
+        let cache_policy = kept.unwrap_or(old.cache_policy);
         fetch.withhold(&headers);
         let head = Head::new(status, headers, true);
-        let stored = Arc::new(Stored::new(head, terms, old.body.clone()));
+        let stored = Arc::new(Stored::new(head, cache_policy, old.body.clone()));
         self.keep(fetch, || match kept {
             Ok(_) => self.0.store.insert(&fetch.key, &fetch.request_headers, Arc::clone(&stored)),
             Err(refusal) if refusal.is_of_request() => {}
@@ -260,7 +260,7 @@ impl Edge {
         status: StatusCode,
         headers: &HeaderMap,
         requested_ms: i64,
-    ) -> Result<Terms, Refusal> {
+    ) -> Result<CachePolicy, Refusal> {
         let request = policy::Request {
             method: Method::GET.as_str(),
             path: fetch.key.path(),
@@ -269,10 +269,10 @@ impl Edge {
         let answer = policy::Response { status: status.as_u16(), fields: &Map(headers) };
         let exchange = self.0.clock.exchange(requested_ms);
         let keep = |exchange| policy::keep(&self.0.rules, &request, &answer, exchange);
-        let is_fresh = |terms: Terms| terms.is_fresh(exchange.answered_ms);
+        let is_fresh = |cache_policy: CachePolicy| cache_policy.is_fresh(exchange.answered_ms);
         let kept = keep(exchange);
         // The response is stale on arrival, but would be fresh if this clock agreed with `Date`.
-        if kept.map_or_else(|why| why == Refusal::Useless, |terms| !is_fresh(terms))
+        if kept.map_or_else(|why| why == Refusal::Useless, |cache_policy| !is_fresh(cache_policy))
             && let Some(calendar_ms) = date_ms(headers)
             && exchange.calendar_ms - calendar_ms >= SKEW_MS
             && keep(Exchange { calendar_ms, ..exchange }).is_ok_and(is_fresh)
@@ -309,7 +309,7 @@ impl Edge {
         // A body that ends with the connection may have been cut off without any sign.
         let has_end = length.is_some() || answer.headers().contains_key(header::TRANSFER_ENCODING);
         let why = match kept {
-            Ok(terms) if fits && has_end => {
+            Ok(cache_policy) if fits && has_end => {
                 let (mut parts, body) = answer.into_parts();
                 if is_all {
                     parts.headers.remove(header::CONTENT_RANGE);
@@ -317,7 +317,7 @@ impl Edge {
                 fetch.withhold(&parts.headers);
                 let head = Head::new(status, parts.headers, true);
                 let fill = Fill::new(length, Arc::clone(&self.0.bodies_bytes));
-                let streaming = Arc::new(Streaming { head, terms, fill });
+                let streaming = Arc::new(Streaming { head, cache_policy, fill });
                 fetch.finish(FetchResult::Streaming(Arc::clone(&streaming)));
                 return Some((streaming, body));
             }
@@ -344,12 +344,12 @@ impl Edge {
 
     /// Reads a body for all its readers, and stores it if its last byte comes.
     async fn fill(&self, fetch: &Arc<Fetch>, streaming: &Streaming, mut body: Awaited) {
-        let Streaming { head, terms, fill } = streaming;
+        let Streaming { head, cache_policy, fill } = streaming;
         let mut filling = Filling { edge: self, fill, length: 0, is_passing: false };
         let start = Instant::now() + self.0.limits.request_timeout;
         let store = |last: &Bytes| {
             if let Some(whole) = fill.whole(last) {
-                let stored = Arc::new(Stored::new(head.clone(), *terms, whole));
+                let stored = Arc::new(Stored::new(head.clone(), *cache_policy, whole));
                 let insert = || self.0.store.insert(&fetch.key, &fetch.request_headers, stored);
                 self.keep(fetch, insert);
             }
@@ -458,7 +458,7 @@ fn with_conditions(request: &HeaderMap, old: &Stored) -> Option<HeaderMap> {
     }
     let mut conditional = None;
     for (name, value) in
-        validation::conditions_for(&Map(request), &Map(&old.head.headers), &old.terms)
+        validation::conditions_for(&Map(request), &Map(&old.head.headers), &old.cache_policy)
     {
         conditional
             .get_or_insert_with(|| request.clone())

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use axum::http::{HeaderMap, HeaderValue, Method, Response, StatusCode, header};
 use bytes::Bytes;
 use http_cache::policy::range::{self, Part};
-use http_cache::policy::{CacheStatus, Terms, conditional};
+use http_cache::policy::{CachePolicy, CacheStatus, conditional};
 
 use super::body::Body;
 use super::fields::Map;
@@ -18,7 +18,7 @@ pub struct Stored {
     /// Status and fields.
     pub head: Head,
     /// Its freshness rules.
-    pub terms: Terms,
+    pub cache_policy: CachePolicy,
     /// Its body.
     pub body: Bytes,
     /// [`Head::lines`], written once for all hits.
@@ -29,12 +29,18 @@ pub struct Stored {
 
 impl Stored {
     /// Keeps a response.
-    pub fn new(mut head: Head, terms: Terms, body: Bytes) -> Self {
+    pub fn new(mut head: Head, cache_policy: CachePolicy, body: Bytes) -> Self {
         if head.status != StatusCode::NO_CONTENT {
             head.headers.insert(header::CONTENT_LENGTH, HeaderValue::from(body.len()));
         }
         head.headers.entry(header::AGE).or_insert(HeaderValue::from_static("0"));
-        Self { lines: head.lines(), head, terms, body, backoff_until_ms: AtomicI64::new(i64::MIN) }
+        Self {
+            lines: head.lines(),
+            head,
+            cache_policy,
+            body,
+            backoff_until_ms: AtomicI64::new(i64::MIN),
+        }
     }
 
     /// What it takes in memory, about.
@@ -66,7 +72,11 @@ impl Stored {
         out.extend_from_slice(b"HTTP/1.1 200 OK\r\n");
         out.extend_from_slice(&self.lines);
         // Writing to memory does not fail.
-        let _ = write!(out, "{cache}{cache_status}\r\nage: {}\r\n\r\n", self.terms.age_s(now_ms));
+        let _ = write!(
+            out,
+            "{cache}{cache_status}\r\nage: {}\r\n\r\n",
+            self.cache_policy.age_s(now_ms)
+        );
     }
 
     /// Answers a GET or HEAD: with the whole response, a range, or 304.
@@ -78,7 +88,8 @@ impl Stored {
         cache_status: &CacheStatus,
         now_ms: i64,
     ) -> Response<Body> {
-        let mut headers = self.head.answer(cache, cache_status, Some(self.terms.age_s(now_ms)));
+        let mut headers =
+            self.head.answer(cache, cache_status, Some(self.cache_policy.age_s(now_ms)));
         let mut status = self.head.status;
         let mut body = self.body.clone();
         // Conditions and ranges apply only to a response that would have been 200 (RFC 9110 §13.2.1).

@@ -87,7 +87,7 @@ impl Sockets {
             .collect();
         let http = if request.version() == Version::HTTP_10 { "HTTP/1.0" } else { "HTTP/1.1" };
         let accepted =
-            match handshake::judge(request.method().as_str(), http, headers.iter().copied()) {
+            match handshake::validate(request.method().as_str(), http, headers.iter().copied()) {
                 Ok(accepted) => accepted,
                 Err(refusal) => return refused(refusal),
             };

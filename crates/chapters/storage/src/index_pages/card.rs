@@ -7,7 +7,7 @@ use super::model::{IndexPages, State};
 use super::presets::PRESETS;
 use super::setup::{KNOBS, Setup};
 use super::tree::Split;
-use super::{guide, laws, lesson, telling, trials};
+use super::{guide, laws, lesson, trials, words};
 use kernel::sweep::Length;
 use kernel::{Knob, Span, Stop, Time};
 use lab_kit::check::Trial;
@@ -88,6 +88,6 @@ impl Lab for IndexPages {
     }
 
     fn summary(&self, state: &State) -> String {
-        telling::summary(state)
+        words::summary(state)
     }
 }

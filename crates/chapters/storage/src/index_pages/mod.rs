@@ -39,12 +39,12 @@ mod questions;
 pub mod reality;
 mod setup;
 pub mod table;
-mod telling;
 #[cfg(test)]
 mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+mod words;
 
 mod lesson {
     lab_kit::include_lesson!("src/index_pages/lesson.md");

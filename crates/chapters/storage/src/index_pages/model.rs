@@ -5,7 +5,7 @@ use super::history::Point;
 use super::keys::KeyKind;
 use super::setup::Setup;
 use super::table::{Table, Work};
-use super::{laws, metrics, telling};
+use super::{laws, metrics, words};
 use kernel::{
     Allowance, Budget, Class, Cx, Draw, Figure, Law, Metric, Model, Said, Search, Span, rng,
 };
@@ -310,15 +310,15 @@ impl Model for IndexPages {
     }
 
     fn say(&self, fact: &Fact) -> Said {
-        telling::say(fact)
+        words::say(fact)
     }
 
     fn name_event(&self, event: &Event) -> String {
-        telling::name_event(self, event)
+        words::name_event(self, event)
     }
 
     fn name_action(&self, action: &Action) -> String {
-        telling::name_action(action)
+        words::name_action(action)
     }
 
     fn write_action(&self, action: &Action) -> String {
@@ -330,6 +330,6 @@ impl Model for IndexPages {
     }
 
     fn figures(&self, state: &State) -> Vec<Figure> {
-        telling::figures(state)
+        words::figures(state)
     }
 }

@@ -8,7 +8,7 @@ use super::demo_origin::date;
 use super::message::{Copy, UserId, Version};
 use super::model::{Cdn, Mistake};
 use super::policy::{
-    Exchange, Request, RequestDirectives, Response, Reuse, Rules, Terms, keep, vary,
+    CachePolicy, Exchange, Request, RequestDirectives, Response, Reuse, Rules, keep, vary,
 };
 use super::shelf::language;
 
@@ -20,7 +20,7 @@ pub struct Stored {
     /// When its age was zero, by the cache's calculation.
     born: Time,
     /// Its freshness and reuse rules. Their `born_ms` is zero, because `born` holds that instant.
-    terms: Terms,
+    cache_policy: CachePolicy,
     /// Whether it varies by language, so that it serves only users of the language that it was made for.
     is_varied: bool,
 }
@@ -102,14 +102,19 @@ impl Cdn {
             calendar_ms: calendar_ms(now),
         };
         let response = Response { status: 200, fields: &fields };
-        let mut terms = keep(&rules, &request, &response, exchange).ok()?;
-        if self.catalogue.accounts.leak_on_failure && terms.is_never_fresh() {
-            terms.disconnected_ms = i64::from(rules.disconnected_s) * 1_000;
+        let mut cache_policy = keep(&rules, &request, &response, exchange).ok()?;
+        if self.catalogue.accounts.leak_on_failure && cache_policy.is_never_fresh() {
+            cache_policy.disconnected_ms = i64::from(rules.disconnected_s) * 1_000;
         }
         let is_varied = !vary::names(&fields).is_empty();
-        let born = instant(terms.born_ms);
+        let born = instant(cache_policy.born_ms);
         // The instant is stored as a `Time`, so that model checking can treat it as an age.
-        Some(Stored { copy, born, terms: Terms { born_ms: 0, ..terms }, is_varied })
+        Some(Stored {
+            copy,
+            born,
+            cache_policy: CachePolicy { born_ms: 0, ..cache_policy },
+            is_varied,
+        })
     }
 
     /// Whether the request's headers allow its response to be shared with other users.
@@ -126,7 +131,7 @@ impl Cdn {
 
     /// Whether a coalesced request may get the response that was fetched for another user.
     pub(super) fn serves_waiter(&self, stored: &Stored, who: UserId, now: Time) -> bool {
-        let is_allowed = stored.terms().serves_waiters(calendar_ms(now));
+        let is_allowed = stored.cache_policy().serves_waiters(calendar_ms(now));
         (is_allowed || self.catalogue.accounts.leak_to_waiters) && self.matches_vary(stored, who)
     }
 
@@ -152,35 +157,35 @@ impl Cdn {
 }
 
 impl Stored {
-    fn terms(&self) -> Terms {
-        Terms { born_ms: calendar_ms(self.born), ..self.terms }
+    fn cache_policy(&self) -> CachePolicy {
+        CachePolicy { born_ms: calendar_ms(self.born), ..self.cache_policy }
     }
 
     /// Whether and how it can be reused now.
     pub fn reuse(&self, now: Time) -> Reuse {
-        self.terms().reuse(&RequestDirectives::default(), calendar_ms(now))
+        self.cache_policy().reuse(&RequestDirectives::default(), calendar_ms(now))
     }
 
     /// The remaining TTL and the full TTL, in milliseconds.
     #[cfg(feature = "view")]
     pub(super) fn lifetime_ms(&self, now: Time) -> (i64, i64) {
-        let Terms { born_ms, fresh_ms, .. } = self.terms();
+        let CachePolicy { born_ms, fresh_ms, .. } = self.cache_policy();
         ((born_ms + fresh_ms - calendar_ms(now)).max(0), fresh_ms)
     }
 
     /// Whether each request needs a validation of its own.
     pub(super) fn is_never_fresh(&self) -> bool {
-        self.terms.is_never_fresh()
+        self.cache_policy.is_never_fresh()
     }
 
     /// Whether it may be served while the origin does not respond.
     pub fn outlives_error(&self, now: Time) -> bool {
-        self.terms().outlives(super::policy::Fault::Disconnected, calendar_ms(now))
+        self.cache_policy().outlives(super::policy::Fault::Disconnected, calendar_ms(now))
     }
 
     /// The copy as it is served, with its current `Age`.
     pub fn given(&self, now: Time) -> Copy {
-        let age_s = self.terms().age_s(calendar_ms(now));
+        let age_s = self.cache_policy().age_s(calendar_ms(now));
         Copy { age_s: u32::try_from(age_s).unwrap_or(u32::MAX), ..self.copy }
     }
 }

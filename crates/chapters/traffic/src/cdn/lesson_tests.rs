@@ -40,8 +40,8 @@ fn a_copy_is_fresh_for_its_ttl_less_its_age() {
         let fields = vec![("cache-control", control.to_owned()), ("age", age.to_owned())];
         let request = Request { method: "GET", path: "/", fields: &asked };
         let response = Response { status: 200, fields: &fields };
-        let terms = keep(&Rules::default(), &request, &response, Exchange::at(0));
-        terms.expect("it may be stored").left_s(0)
+        let cache_policy = keep(&Rules::default(), &request, &response, Exchange::at(0));
+        cache_policy.expect("it may be stored").left_s(0)
     };
     assert_says(&format!("60 − 25 = {} s", left_s("max-age=60", "25")));
     assert_says(&format!("60 − 45 = {} s", left_s("max-age=60", "45")));

@@ -273,17 +273,27 @@ impl Problem<'_> {
                 }
                 Breadth::All(_) => experiment.demand != Demand::Figure,
             });
-            all.retain(|experiment| has_shown_it(experiment) || depth.has_experiment(&|it| it.is_like(experiment)));
+            all.retain(|experiment| {
+                has_shown_it(experiment) || depth.has_experiment(&|it| it.is_like(experiment))
+            });
             let search = survey::model_checking(self.trials, &baseline)
                 .filter(|_| matches!(breadth, Breadth::All(_)) || !keeps_steps)
-                .filter(|_| self.symptom.experiment.lasts == 0 || depth.has_experiment(&|it| it.lasts == 0));
+                .filter(|_| {
+                    self.symptom.experiment.lasts == 0 || depth.has_experiment(&|it| it.lasts == 0)
+                });
             let runs = all.into_iter().map(|experiment| {
                 let experiment = self.at_length(experiment, &baseline.design);
                 // No cause would make an outage in a long surge the finding, or as harmful.
                 let needs_cause = !experiment.is_long_surge()
-                    || !self.symptom.kind.harms_data() && self.symptom.kind != Weakness::SinglePoint;
-                Box::pin(survey::run_beside(self.trials, &baseline, experiment, &others, needs_cause))
-                    as Task<'_, _>
+                    || !self.symptom.kind.harms_data()
+                        && self.symptom.kind != Weakness::SinglePoint;
+                Box::pin(survey::run_beside(
+                    self.trials,
+                    &baseline,
+                    experiment,
+                    &others,
+                    needs_cause,
+                )) as Task<'_, _>
             });
             let outcomes = join_until(search.into_iter().chain(runs).collect(), &|outcome| {
                 forbidden(outcome).is_some()
@@ -300,8 +310,9 @@ impl Problem<'_> {
                 let rejection = chain.reject(Check::Data, Some(&harm.symptom));
                 return Err(Rejection { harm: Some(Box::new(harm)), ..rejection });
             }
-            let meets_slos =
-                matches!(breadth, Breadth::All(_)) && depth.has(&|it| it.check == Check::Goals) && self.check_goals(&chain, &baseline).await?;
+            let meets_slos = matches!(breadth, Breadth::All(_))
+                && depth.has(&|it| it.check == Check::Goals)
+                && self.check_goals(&chain, &baseline).await?;
             Ok(Repair { chain, baseline, run, outcomes, meets_slos, withheld: None })
         })
     }
@@ -311,9 +322,11 @@ impl Problem<'_> {
         let is_too_short = experiment.is_stall()
             && experiment.ends_before_timeouts(changed)
             && !experiment.settles_slowly(changed);
-        let earlier = self.settled.iter().find(|earlier| earlier.words == experiment.words).filter(
-            |_| !price::changes_patience(&self.baseline.design, changed, &experiment),
-        );
+        let earlier = self
+            .settled
+            .iter()
+            .find(|earlier| earlier.words == experiment.words)
+            .filter(|_| !price::changes_patience(&self.baseline.design, changed, &experiment));
         let lasts = [is_too_short.then_some(SETTLED), earlier.map(|earlier| earlier.lasts)];
         match lasts.into_iter().flatten().max().filter(|lasts| *lasts > experiment.lasts) {
             Some(lasts) => experiment.lasting(lasts),

@@ -78,7 +78,8 @@ impl Designs<'_> {
         seed: u64,
     ) -> Option<(u32, Rc<Observation>)> {
         let earlier = self.counterparts(experiment).into_iter().map(|it| self.earlier(&it, seed));
-        let (later, stop) = (experiment.on(&self.after.with_slos()), experiment.early_stop(self.after));
+        let (later, stop) =
+            (experiment.on(&self.after.with_slos()), experiment.early_stop(self.after));
         let mut runs = join(earlier.chain([self.trials.run(&later, seed, stop)]).collect()).await;
         runs.iter().all(|run| !run.is_past_limits).then_some(())?;
         let later = runs.pop()?;

@@ -140,6 +140,7 @@ impl Subject {
         let known =
             &Vec::from_iter(self.outcomes().into_iter().flat_map(|outcome| outcome.symptoms));
         let Subject { design, trials, baseline, .. } = self;
-        block_on(trials, Problem { trials, design, baseline, symptom, known, settled: &[] }.solve()).ok()
+        block_on(trials, Problem { trials, design, baseline, symptom, known, settled: &[] }.solve())
+            .ok()
     }
 }

@@ -3,7 +3,7 @@
 use crate::index_pages::keys::KeyKind;
 use crate::index_pages::model::State;
 use crate::index_pages::table::Table;
-use crate::index_pages::telling::{a_row, percent};
+use crate::index_pages::words::{a_row, percent};
 use kernel::decimal::fixed;
 use lab_kit::check::words::whole;
 use lab_kit::measure::numbers::{percentage, share};

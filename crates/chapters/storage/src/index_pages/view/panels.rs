@@ -3,7 +3,7 @@
 use super::pages::{IN_MEMORY, PATH, Plan};
 use super::shown::Shown;
 use crate::index_pages::keys::KeyKind;
-use crate::index_pages::telling::percent;
+use crate::index_pages::words::percent;
 use lab_kit::check::words::whole;
 use lab_kit::measure::numbers::counted;
 use widgets::circle::Place;

@@ -75,18 +75,20 @@ fn allowed(fields: &[(String, String)]) -> String {
     let request = Request { method: "GET", path: "/", fields: &fields[..0].to_vec() };
     let response = Response { status: 200, fields: &fields };
     let (header, directives) = deciding(&fields);
-    let terms = match keep(&Rules::default(), &request, &response, Exchange::at(0)) {
-        Ok(terms) => terms,
+    let cache_policy = match keep(&Rules::default(), &request, &response, Exchange::at(0)) {
+        Ok(cache_policy) => cache_policy,
         Err(Refusal::Private) => return "Only the reader’s browser may store it.".to_owned(),
         Err(_) if header == CACHE_CONTROL => return "No cache may store it.".to_owned(),
         Err(_) => return "The edge may not store it.".to_owned(),
     };
     let has_ttl = directives.s_maxage.or(directives.max_age).is_some();
-    match (terms.fresh_ms / 1000, terms.revalidating_ms / 1000) {
-        _ if !has_ttl && !terms.is_always_validated => {
+    match (cache_policy.fresh_ms / 1000, cache_policy.revalidating_ms / 1000) {
+        _ if !has_ttl && !cache_policy.is_always_validated => {
             "It does not say how long a copy is fresh.".to_owned()
         }
-        (_, 0) if terms.is_never_fresh() => "The edge must ask the origin each time.".to_owned(),
+        (_, 0) if cache_policy.is_never_fresh() => {
+            "The edge must ask the origin each time.".to_owned()
+        }
         (0, stale) => {
             format!("A copy is stale at once. The edge may serve it for {stale} s while it asks.")
         }

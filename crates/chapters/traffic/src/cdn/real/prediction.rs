@@ -2,8 +2,8 @@
 //! response.
 
 use crate::cdn::policy::{
-    Exchange, Fields as _, Refusal, Request, RequestDirectives, Response, Reuse, Rules, Terms,
-    keep, vary,
+    CachePolicy, Exchange, Fields as _, Refusal, Request, RequestDirectives, Response, Reuse,
+    Rules, keep, vary,
 };
 use crate::cdn::real::cache_status::{CacheStatus, Outcome};
 
@@ -44,7 +44,7 @@ struct Known {
 /// Whether and how a response was stored.
 #[derive(Clone, Copy)]
 struct Stored {
-    kept: Result<Terms, Refusal>,
+    kept: Result<CachePolicy, Refusal>,
     /// How long the origin took for it, in milliseconds.
     origin_ms: i64,
     /// Until this instant the edge refreshes it in the background, and serves the stale copy.
@@ -73,9 +73,9 @@ impl Predictor {
             None => Prediction::Miss,
             Some(Stored { kept: Err(why), .. }) => Prediction::NotKept(why),
             Some(stored) if request.at_ms < stored.renewed_ms => Prediction::Revalidating,
-            Some(Stored { kept: Ok(terms), .. }) => {
-                match terms.reuse(&RequestDirectives::default(), request.at_ms) {
-                    Reuse::Fresh => Prediction::Hit(terms.left_s(request.at_ms)),
+            Some(Stored { kept: Ok(cache_policy), .. }) => {
+                match cache_policy.reuse(&RequestDirectives::default(), request.at_ms) {
+                    Reuse::Fresh => Prediction::Hit(cache_policy.left_s(request.at_ms)),
                     Reuse::Revalidating | Reuse::Stale => Prediction::Revalidating,
                     Reuse::Validate => Prediction::Validate,
                 }
@@ -140,8 +140,10 @@ impl Predictor {
 
 impl Stored {
     /// Whether a hit gives no new information: the copy is already being refreshed, or its age is as expected.
-    fn is_known(&self, request: &PageRequest, kept: Result<Terms, Refusal>) -> bool {
-        let is_same = |old: Terms, new: Terms| (old.born_ms - new.born_ms).abs() < AGE_TOLERANCE_MS;
+    fn is_known(&self, request: &PageRequest, kept: Result<CachePolicy, Refusal>) -> bool {
+        let is_same = |old: CachePolicy, new: CachePolicy| {
+            (old.born_ms - new.born_ms).abs() < AGE_TOLERANCE_MS
+        };
         request.at_ms < self.renewed_ms
             || matches!((self.kept, kept), (Ok(old), Ok(new)) if is_same(old, new))
     }
