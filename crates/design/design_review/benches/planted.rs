@@ -6,6 +6,8 @@
 #[path = "../src/tests/generator/mod.rs"]
 mod generator;
 
+use design::Design;
+use design_review::fixes::{applied, is_same};
 use design_review::{Finding, Scope, review};
 use std::ops::Range;
 
@@ -77,7 +79,8 @@ fn main() {
         mut passing,
         mut agreeing,
         mut surged,
-    ] = <[Score; 8]>::default();
+        mut printed,
+    ] = <[Score; 9]>::default();
     for seed in planted {
         let generator::Planted { text, protection, kind, parts } = generator::planted(seed);
         println!("{seed} without {protection}");
@@ -89,6 +92,14 @@ fn main() {
         }
         alone.count(own.is_some() && all.len() == 1);
         fixed.count(own.is_some_and(|finding| finding.fix.found().is_some()));
+        for fix in all.iter().filter_map(|finding| finding.fix.found()) {
+            let [given, file] =
+                [&text, &fix.design].map(|it| Design::read(it).expect("both are valid"));
+            let edits = &mut fix.changes.iter().flat_map(|line| &line.edits);
+            if !printed.count(is_same(&applied(&given, edits), &file)) {
+                println!("    UNPRINTED EDIT: {}", fix.name);
+            }
+        }
         for finding in &all {
             let verdict = design_sim::judge(&finding.failing).expect("a review writes valid files");
             let fails = failing.count(!verdict.is_met);
@@ -118,4 +129,5 @@ fn main() {
     agreeing.print("Outages whose verdict names the same cause");
     failing.print("`failing` files that fail");
     passing.print("`fixed` files that pass");
+    printed.print("Fixes whose printed edits give the fixed file");
 }

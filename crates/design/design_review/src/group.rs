@@ -83,10 +83,10 @@ impl Group {
             cause: match self {
                 _ if is_short => causes.join(" "),
                 Group::Waits(service) => format!(
-                    "Calls that wait for {names} hold the threads or connections of {}.",
+                    "The waiting calls hold the threads or connections of {}.",
                     code(service)
                 ),
-                Group::Singles => "None of them has a spare.".to_owned(),
+                Group::Singles => "None has a spare.".to_owned(),
                 _ => format!("{title}."),
             },
             details: distinct(&mut members.iter().flat_map(|it| it.account.details.clone())),

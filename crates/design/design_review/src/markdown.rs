@@ -156,12 +156,13 @@ fn marked(text: &str) -> String {
 
 fn finding_blocks(finding: &Finding, file: &str, link: Link<'_>) -> Vec<String> {
     let mut lines = Vec::new();
-    for Section { label, text, items } in finding.sections(file) {
+    for Section { label, text, items, note } in finding.sections(file) {
         lines.push(format!("- **{label}:** {}", marked(&text)).trim_end().to_owned());
         for (item, settings) in items {
             lines.push(format!("  - {}", marked(&item)));
             lines.extend(settings.iter().map(|setting| format!("    - {}", marked(setting))));
         }
+        lines.extend((!note.is_empty()).then(|| format!("  - *{}*", marked(&note))));
     }
     let place = finding.members.is_empty().then(|| marked(&finding.place(file)));
     let statuses = finding.each().iter().filter_map(|own| match finding.members.is_empty() {
@@ -205,14 +206,8 @@ mod tests {
             Playback::Run { seed: 1, fault: None, label: text(), unit: "", series: Vec::new() };
         let fix = Fix {
             name: text(),
-            changes: vec![Change {
-                edit: text(),
-                marked: text(),
-                settings: Vec::new(),
-                pattern: "",
-                lab: "",
-                trade_off: "",
-            }],
+            changes: vec![Change { edit: text(), marked: text(), ..Change::default() }],
+            overlap: None,
             design: text(),
             fixed: "fixed".to_owned(),
             playback: playback.clone(),
@@ -266,7 +261,12 @@ mod tests {
                 },
                 finding,
             ],
-            survived: vec![Survived { experiment: text(), figure: text(), missed: vec![text()] }],
+            survived: vec![Survived {
+                experiment: text(),
+                figure: text(),
+                ending: Ending::Survived,
+                missed: vec![text()],
+            }],
             unfinished: vec![text()],
             unmatched: vec![text()],
             assumptions: vec![text()],

@@ -71,6 +71,7 @@ impl OwnSlos {
         self.run.is_none().then(|| Survived {
             experiment: WORDS.to_owned(),
             figure: "all met under five seeds".to_owned(),
+            ending: crate::report::Ending::Survived,
             missed: Vec::new(),
         })
     }

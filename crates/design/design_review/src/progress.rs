@@ -100,15 +100,23 @@ impl Progress {
         self.triage.conclude(report, &met_slos)
     }
 
+    /// Lets each fix name the earlier findings whose edits it needs.
+    pub fn find_overlaps(&mut self) {
+        let (entries, mut earlier) = (self.entries(Scope::FindingsAndFixes), Vec::new());
+        for (number, entry) in (1..).zip(&entries) {
+            let Some(fix) = entry.fix.found() else { continue };
+            let search = self.searches.iter_mut().find(|search| search.id == entry.id);
+            if let Some(Search { fixing: Fixing::Found(own), .. }) = search {
+                own.overlap = crate::fixes::overlap(&self.subjects[0].design, fix, &earlier);
+            }
+            earlier.push((number, fix));
+        }
+    }
+
     fn assumptions(&self, subject: &Subject) -> Vec<String> {
         let symptoms = Vec::from_iter(self.causes(true).iter().map(|cause| cause[0]));
         let mut all = self.of_design.clone();
         all.extend(wording::assumptions(&subject.baseline.design, &symptoms));
-        let changes =
-            self.searches.iter().flat_map(|it| it.fixing.found()).flat_map(|it| &it.changes);
-        all.extend(crate::fixes::caveats(&Vec::from_iter(
-            changes.flat_map(|change| &change.settings),
-        )));
         all.extend(subject.premise.as_ref().map(|_| {
             "The overload is fixed: all faults ran on the design with that fix.".to_owned()
         }));

@@ -71,7 +71,11 @@ pub fn fix_all(
         });
         is_stopped |= Interrupt::is_raised();
         runners.outgrown.clear();
-        if let Some((fixed, finding)) = next(&review).filter(|_| !is_stopped) {
+        if let Some((fixed, mut finding)) = next(&review).filter(|_| !is_stopped) {
+            // No earlier finding has had its fix applied.
+            if let Fixing::Found(fix) = &mut finding.fix {
+                fix.overlap = None;
+            }
             review = review.again(&fixed)?;
             texts.push(fixed);
             applied.push(finding);

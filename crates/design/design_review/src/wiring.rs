@@ -219,6 +219,14 @@ pub fn waits_for_table(design: &Design, step: &Step, table: &str) -> bool {
     }
 }
 
+/// The queues that deliver jobs to an endpoint.
+pub fn brokers<'a>(design: &'a Design, endpoint: &Address) -> Vec<&'a Part> {
+    let sends = design.steps().filter(|step| {
+        step.verb.is_message() && design.targets(&step.verb).any(|to| to == endpoint)
+    });
+    sends.filter_map(|step| design.part(step.verb.parts().next()?)).collect()
+}
+
 /// A load balancer in front of a service.
 pub fn balancer<'a>(design: &'a Design, service: &str) -> Option<&'a Part> {
     let mut flows =

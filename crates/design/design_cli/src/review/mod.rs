@@ -65,7 +65,7 @@ pub struct Review {
     #[arg(long, requires = "fix", conflicts_with_all = ["json", "markdown", "survived"])]
     write: bool,
 
-    /// Also print the table of the experiments that the design has survived.
+    /// Also print the table of the experiments without a finding: those that the design has survived or recovered from.
     #[arg(long, group = "output")]
     survived: bool,
 

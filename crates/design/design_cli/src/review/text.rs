@@ -34,7 +34,7 @@ pub fn report(title: &str, report: &Report, layout: Layout<'_>) -> String {
     if layout.has_table {
         text += &format!("\n{}\n", table(&report.survived));
     } else if !report.survived.is_empty() {
-        text += "Survived: --survived prints the table.\n";
+        text += "Experiments without a finding: --survived prints the table.\n";
     }
     if !layout.has_details && !report.findings.is_empty() {
         text += "Details: --details prints further figures of each finding.\n";
@@ -85,7 +85,7 @@ fn unfinished(report: &Report) -> String {
 
 fn table(survived: &[Survived]) -> String {
     let rows = Vec::from_iter(
-        [["Survived", Survived::COLUMNS[1]].map(str::to_owned)]
+        [Survived::COLUMNS.map(str::to_owned)]
             .into_iter()
             .chain(survived.iter().map(Survived::cells)),
     );
@@ -170,21 +170,21 @@ fn finding(number: &str, finding: &Finding, layout: Layout<'_>) -> String {
             details.push(format!("Labs that teach the fix: {}.", labs.join(", ")));
         }
         let items = details.into_iter().map(|words| (words, Vec::new())).collect();
-        text += &section(&indent, &Section { label: "More", text: String::new(), items });
+        text += &section(&indent, &Section { items, ..Section::of("More", String::new()) });
     }
     text
 }
 
 /// The first word of its label stands in a column of its own.
-fn section(indent: &str, Section { label, text, items }: &Section) -> String {
-    let word = label.split(' ').next().unwrap_or(label).to_owned() + ":";
+fn section(indent: &str, Section { label, text, items, note }: &Section) -> String {
+    let word = label.split(' ').next().unwrap_or(label).to_owned() + ": ";
     let (label, blank) = (format!("{indent}{word:7}"), format!("{indent}{:7}", ""));
     let mut lines = wrap(&label, text);
     for (item, settings) in items {
         lines += &wrap(&format!("{}- ", if lines.is_empty() { &label } else { &blank }), item);
         lines.extend(settings.iter().map(|setting| wrap(&format!("{blank}  "), setting)));
     }
-    lines
+    lines + &wrap(&blank, note)
 }
 
 /// A sentence of items after a label, or nothing without an item.

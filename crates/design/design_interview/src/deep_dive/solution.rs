@@ -157,14 +157,7 @@ async fn cures(check: Check<'_>) -> Option<(Design, Vec<Change>)> {
         };
         structure::switch_on(part, setting);
         let edit = format!("{} is {state}", part.name);
-        changes.push(Change {
-            marked: String::new(),
-            edit,
-            settings: Vec::new(),
-            pattern,
-            lab: "database-scaling",
-            trade_off,
-        });
+        changes.push(Change { edit, pattern, trade_off, ..Change::default() });
     }
     check.run(&design, None).await.ok().map(|()| (design, changes))
 }
@@ -197,5 +190,7 @@ async fn search(check: Check<'_>, budget: Option<u32>) -> Option<(Design, Vec<Ch
             }
         })
     };
-    problem.search(CHAINS_MAX, test).await.ok().map(|chain| (chain.design, chain.changes))
+    let chain = problem.search(CHAINS_MAX, test).await.ok()?;
+    let changes = chain.summary(&subject.design);
+    Some((chain.design, changes))
 }

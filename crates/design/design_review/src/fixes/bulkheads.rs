@@ -5,10 +5,9 @@ use super::isolation::timed;
 use crate::symptom::Harmed;
 use crate::wiring;
 use design::{Part, Setting, Verb};
-use number_words::counted;
 
 /// Moves the fallbacks that run in the victim to instances of their own.
-pub fn own_fallback(draft: &mut Draft<'_>) -> Option<String> {
+pub fn own_fallback(draft: &mut Draft<'_>) -> Option<()> {
     let (design, victim) = (draft.design(), draft.symptom.experiment.part()?);
     let is_fallback = |nth: &usize| {
         let address = &design.endpoints[*nth].address;
@@ -20,7 +19,7 @@ pub fn own_fallback(draft: &mut Draft<'_>) -> Option<String> {
 }
 
 /// Moves the endpoints that wait for the victim, or that a flow floods, to instances of their own.
-pub fn bulkhead(draft: &mut Draft<'_>) -> Option<String> {
+pub fn bulkhead(draft: &mut Draft<'_>) -> Option<()> {
     let (design, symptom) = (draft.design(), draft.symptom);
     let spots =
         match design.flows.iter().find(|flow| Some(&flow.name[..]) == symptom.experiment.runaway())
@@ -41,17 +40,15 @@ pub fn bulkhead(draft: &mut Draft<'_>) -> Option<String> {
     };
     let share = rate(&mut endpoints.iter().copied()) / rate(&mut { all });
     if share.is_nan() || share >= 1.0 {
-        let service = service.name.clone();
-        return own_queue(draft, &endpoints).map(|words| {
-            format!("{service}: takes its jobs{}", words.replace(", behind", " from"))
-        });
+        return own_queue(draft, &endpoints);
     }
-    let words = move_out(draft, &endpoints, share)?;
-    Some(words + &own_queue(draft, &endpoints).unwrap_or_default())
+    move_out(draft, &endpoints, share)?;
+    own_queue(draft, &endpoints);
+    Some(())
 }
 
 /// Gives the jobs of these endpoints a queue of their own, where they would block the partitions of others.
-fn own_queue(draft: &mut Draft<'_>, endpoints: &[usize]) -> Option<String> {
+fn own_queue(draft: &mut Draft<'_>, endpoints: &[usize]) -> Option<()> {
     let (design, Harmed::Jobs(queue)) = (draft.design(), &draft.symptom.harmed) else {
         return None;
     };
@@ -65,11 +62,11 @@ fn own_queue(draft: &mut Draft<'_>, endpoints: &[usize]) -> Option<String> {
         }
     }
     draft.edit.design.parts.push(own);
-    Some(", behind a queue of its own".to_owned())
+    Some(())
 }
 
 /// Moves endpoints of one service to a new one, with a share of its instances.
-fn move_out(draft: &mut Draft<'_>, endpoints: &[usize], share: f64) -> Option<String> {
+fn move_out(draft: &mut Draft<'_>, endpoints: &[usize], share: f64) -> Option<()> {
     let (design, first) = (draft.design(), *endpoints.first()?);
     let service = design.part(&design.endpoints[first].address.service)?;
     let stem = String::from_iter(
@@ -79,16 +76,9 @@ fn move_out(draft: &mut Draft<'_>, endpoints: &[usize], share: f64) -> Option<St
     (own.name, own.probe) = (draft.edit.name(&stem), None);
     own.tune(Setting::Autoscale, 0);
     own.tune(Setting::Machines, ((share * service.machines() as f64).ceil() as u64).max(2));
-    let moved =
-        Vec::from_iter(endpoints.iter().map(|nth| design.endpoints[*nth].address.to_string()));
-    let words = format!(
-        "{}: on {} apart from the rest",
-        number_words::list(&moved),
-        counted(own.machines(), "instance")
-    );
     endpoints.iter().for_each(|nth| {
         draft.edit.readdress(*nth, &|address| address.service.clone_from(&own.name))
     });
     draft.edit.design.parts.push(own);
-    Some(words)
+    Some(())
 }

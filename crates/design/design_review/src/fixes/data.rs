@@ -1,7 +1,6 @@
 //! Edits against lost, duplicate and partial writes, and lost updates.
 
 use super::draft::Draft;
-use crate::marks::codes;
 use crate::wiring::{self, is_write};
 use design::edit::Spot;
 use design::{Flow, Keys, Kind, Options, Setting, Step, Verb};
@@ -48,23 +47,20 @@ impl Draft<'_> {
 }
 
 /// Lets the reads of a request's own new record go to the primary.
-pub fn primary_read(draft: &mut Draft<'_>) -> Option<String> {
+pub fn primary_read(draft: &mut Draft<'_>) -> Option<()> {
     draft.symptom.violation()?.early_read.filter(|is_by_lag| *is_by_lag)?;
     let own = wiring::spots_of_flow(draft.design(), draft.flow()?);
     let mut reads = draft.on_data(|step| matches!(step.verb, Verb::Read { .. }));
     reads.retain(|read| own.contains(read));
-    Some(draft.set(&reads, &|options| options.is_primary = true)? + ": from the primary")
+    draft.set(&reads, &|options| options.is_primary = true)
 }
 
-pub fn required(draft: &mut Draft<'_>) -> Option<String> {
-    Some(
-        draft.set(&draft.promised(|_| true), &|options| options.is_optional = false)?
-            + ": not optional",
-    )
+pub fn required(draft: &mut Draft<'_>) -> Option<()> {
+    draft.set(&draft.promised(|_| true), &|options| options.is_optional = false)
 }
 
-pub fn read_through(draft: &mut Draft<'_>) -> Option<String> {
-    let (cache, mut homes) = (&draft.symptom.part, Vec::new());
+pub fn read_through(draft: &mut Draft<'_>) -> Option<()> {
+    let cache = &draft.symptom.part;
     for spot in draft
         .spots(&|_, step| wiring::calls(step, cache) && draft.target(step) == Some(Kind::Cache))
     {
@@ -73,15 +69,14 @@ pub fn read_through(draft: &mut Draft<'_>) -> Option<String> {
             .home(spot.step(draft.design()).verb.data()?)
             .map(|home| home.name.clone());
         if let Verb::Read { or_else, .. } = &mut draft.edit.step(spot).verb {
-            or_else.clone_from(&home);
-            homes.extend(home);
+            *or_else = home;
         }
     }
-    Some(format!("{cache}: a miss reads from {}", codes(&mut homes.iter().map(String::as_str))))
+    Some(())
 }
 
 /// Lets a cache keep what only it holds.
-pub fn persistence(draft: &mut Draft<'_>) -> Option<String> {
+pub fn persistence(draft: &mut Draft<'_>) -> Option<()> {
     let (design, symptom) = (draft.design(), draft.symptom);
     let mut names = [&symptom.part[..]].into_iter().chain(symptom.experiment.part());
     let cache = names.find_map(|name| design.part(name).filter(|part| part.kind == Kind::Cache))?;
@@ -92,15 +87,12 @@ pub fn persistence(draft: &mut Draft<'_>) -> Option<String> {
     let (name, keys) = (cache.name.clone(), design.cached_keys(cache));
     let cache = draft.part(&name)?;
     cache.set(Setting::Persistent, 1);
-    if keys <= cache.get(Setting::Entries) {
-        return Some(format!("{name}: persistent"));
-    }
-    cache.set(Setting::Entries, keys);
-    Some(format!("{name}: persistent, with room for all {} keys", number_words::count(keys)))
+    cache.set(Setting::Entries, keys.max(cache.get(Setting::Entries)));
+    Some(())
 }
 
 /// Commits the writes to one database together. Work and reads of other data between them come first from now on.
-pub fn transaction(draft: &mut Draft<'_>) -> Option<String> {
+pub fn transaction(draft: &mut Draft<'_>) -> Option<()> {
     for pair in draft
         .promised(is_write)
         .windows(2)
@@ -119,69 +111,60 @@ pub fn transaction(draft: &mut Draft<'_>) -> Option<String> {
             stages.rotate_left(1);
         }
     }
-    Some(
-        draft.set(&draft.promised(is_write), &|options| options.is_atomic = true)?
-            + ": in one transaction with the write before it",
-    )
+    draft.set(&draft.promised(is_write), &|options| options.is_atomic = true)
 }
 
-pub fn conditional_write(draft: &mut Draft<'_>) -> Option<String> {
+pub fn conditional_write(draft: &mut Draft<'_>) -> Option<()> {
     let violation = draft.symptom.violation().filter(|violation| violation.is_race)?;
     draft.design().data_set(&violation.data).filter(|data| data.keys != Keys::New)?;
     let mut writes = draft.on_data(is_write);
     writes.retain(|spot| draft.target(spot.step(draft.design())) == Some(Kind::Store));
-    Some(draft.set(&writes, &|options| options.is_if_free = true)? + ": only if the key is free")
+    draft.set(&writes, &|options| options.is_if_free = true)
 }
 
-pub fn idempotency_key(draft: &mut Draft<'_>) -> Option<String> {
-    Some(
-        draft.set(&draft.on_data(is_write), &|options| options.is_once = true)?
-            + ": an idempotency key",
-    )
+pub fn idempotency_key(draft: &mut Draft<'_>) -> Option<()> {
+    draft.set(&draft.on_data(is_write), &|options| options.is_once = true)
 }
 
-pub fn row_lock(draft: &mut Draft<'_>) -> Option<String> {
+pub fn row_lock(draft: &mut Draft<'_>) -> Option<()> {
     let reads = draft.reads_before_write();
-    Some(
-        draft.set(&reads, &|options| options.is_for_update = true)?
-            + ": locks its row until the write",
-    )
+    draft.set(&reads, &|options| options.is_for_update = true)
 }
 
-pub fn optimistic(draft: &mut Draft<'_>) -> Option<String> {
+pub fn optimistic(draft: &mut Draft<'_>) -> Option<()> {
     let reads = draft.reads_before_write();
     draft.set(&reads, &|options| options.is_primary = true);
     let check = |options: &mut Options| {
         (options.is_if_unchanged, options.is_once, options.retries) =
             (true, true, options.retries.max(5));
     };
-    Some(
-        draft.set(&draft.on_data(is_write), &check)?
-            + ": only if unchanged, with retries and an idempotency key",
-    )
+    draft.set(&draft.on_data(is_write), &check)
 }
 
-pub fn outbox(draft: &mut Draft<'_>) -> Option<String> {
+pub fn outbox(draft: &mut Draft<'_>) -> Option<()> {
     let messages = draft.promised(|step| step.verb.is_message());
-    Some(
-        draft.set(&messages, &|options| options.has_outbox = true)?
-            + ": committed with the write before it",
-    )
+    draft.set(&messages, &|options| options.has_outbox = true)?;
+    // No request waits for the queue any more, so a timeout of an earlier edit has no purpose.
+    for spot in messages.into_iter().filter(|_| draft.baseline.is_review) {
+        let step = draft.edit.step(spot);
+        let mut olds = draft.baseline.design.steps().filter(|old| old.verb == step.verb);
+        if step.options.has_outbox {
+            step.options.timeout = olds.next().and_then(|old| old.options.timeout);
+        }
+    }
+    Some(())
 }
 
-pub fn compensation(draft: &mut Draft<'_>) -> Option<String> {
+pub fn compensation(draft: &mut Draft<'_>) -> Option<()> {
     let standing = &draft.symptom.violation()?.standing;
     let mut writes = draft.promised(is_write);
     writes.retain(|spot| spot.step(draft.design()).verb.data() == Some(standing));
-    Some(
-        draft.set(&writes, &|options| options.is_compensated = true)?
-            + ": undone if the request fails",
-    )
+    draft.set(&writes, &|options| options.is_compensated = true)
 }
 
 /// Moves a request's writes into a job, which a queue delivers until all are done. A first write to a database stays,
 /// and commits the job through an outbox.
-pub fn workflow(draft: &mut Draft<'_>) -> Option<String> {
+pub fn workflow(draft: &mut Draft<'_>) -> Option<()> {
     let (promised, writes) = (draft.promised(|_| true), draft.promised(is_write));
     let reached = draft.design().reached(draft.flow()?.to.as_ref()?).into_iter();
     let mut awaited = reached.filter(|(_, is_job)| !is_job).map(|(endpoint, _)| endpoint);
@@ -211,7 +194,6 @@ pub fn workflow(draft: &mut Draft<'_>) -> Option<String> {
         });
         if nth >= from && has_effect { moved.push(stage) } else { kept.push(stage) }
     }
-    let steps = Vec::from_iter(moved.iter().flatten().map(|step| format!("“{}”", step.verb)));
     let busy: u64 = moved.iter().flatten().map(|step| draft.usual_time(step).as_micros()).sum();
     let threads =
         ((2.0 * draft.usual_rate(endpoint) * busy as f64 / 1e6) as u64).next_power_of_two().max(16);
@@ -241,12 +223,5 @@ pub fn workflow(draft: &mut Draft<'_>) -> Option<String> {
     draft.edit.design.endpoints[endpoint].stages = kept;
     let untimed = draft.spots(&|service, step| service == worker && step.options.timeout.is_none());
     draft.set_timeouts(&untimed, false);
-    let (how, undo) = (
-        if stays { "an outbox" } else { "a queue" },
-        if can_be_taken { " and compensation" } else { "" },
-    );
-    Some(format!(
-        "{}: in a job on new workers behind {how}, retried until it succeeds, with idempotency keys{undo}",
-        number_words::list(&steps)
-    ))
+    Some(())
 }

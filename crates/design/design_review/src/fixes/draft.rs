@@ -7,18 +7,12 @@ use crate::wiring;
 use design::edit::{Edit, Spot};
 use design::{Design, Kind, Options, Part, Setting, Step};
 use kernel::Span;
-use number_words::list;
 
 pub struct Draft<'a> {
     pub edit: &'a mut Edit,
     pub symptom: &'a Symptom,
     /// The reviewed design, for its rates and latencies.
     pub baseline: &'a Baseline,
-}
-
-/// The names, each once, as one says them.
-pub fn names(all: &mut dyn Iterator<Item = &str>) -> String {
-    list(&crate::marks::distinct(&mut all.map(str::to_owned)))
 }
 
 impl Draft<'_> {
@@ -63,19 +57,19 @@ impl Draft<'_> {
         Some(self.design().part(step.verb.parts().last()?)?.kind)
     }
 
-    /// Changes the options of each of these steps that may have the change. Returns those steps in words.
-    pub fn set(&mut self, spots: &[Spot], change: &dyn Fn(&mut Options)) -> Option<String> {
-        let mut changed = Vec::new();
+    /// Changes the options of each of these steps that may have the change. It fails if none has changed.
+    pub fn set(&mut self, spots: &[Spot], change: &dyn Fn(&mut Options)) -> Option<()> {
+        let mut has_changed = false;
         for spot in spots {
             let before = self.edit.step(*spot).options;
             change(&mut self.edit.step(*spot).options);
             if self.design().validate().is_err() {
                 self.edit.step(*spot).options = before;
             } else if self.edit.step(*spot).options != before {
-                changed.push(format!("“{}”", self.edit.step(*spot).verb));
+                has_changed = true;
             }
         }
-        (!changed.is_empty()).then(|| names(&mut changed.iter().map(String::as_str)))
+        has_changed.then_some(())
     }
 
     /// The mean time of a step without a fault.

@@ -1,7 +1,6 @@
 //! Edits that keep a slow or hung dependency away from other flows.
 
-use super::draft::{Draft, names};
-use crate::marks::codes;
+use super::draft::Draft;
 use crate::report::Resource;
 use crate::symptom::{Cause, Harmed};
 use crate::wiring;
@@ -48,21 +47,30 @@ impl Draft<'_> {
     /// The steps that share a step's timeout. A stack's setting is that of a client, so it holds for all calls to one
     /// component, but for those with a timeout of their own.
     fn same_client(&self, spot: Spot) -> Vec<Spot> {
-        let (design, own) = (self.design(), spot.step(self.design()));
+        let design = self.design();
         let service = design.part(wiring::service(design, spot)).filter(|it| it.stack.is_some());
-        let mut all = self.spots(&|name, step| {
-            let is_untimed = |old: &Step| old.verb == step.verb && old.options.timeout.is_none();
-            service.is_some_and(|service| service.name == name)
-                && wiring::callees(step).next() == wiring::callees(own).next()
-                && self.baseline.design.steps().any(is_untimed)
+        let is_untimed = |step: &Step| {
+            let mut olds = self.baseline.design.steps();
+            olds.any(|old| old.verb == step.verb && old.options.timeout.is_none())
+        };
+        let mut others = self.spots(&|name, step| {
+            service.is_some_and(|service| service.name == name) && is_untimed(step)
         });
-        all.retain(|other| *other != spot);
-        all.insert(0, spot);
+        others.retain(|other| *other != spot);
+        // A cache-aside read has one timeout for two clients.
+        let (mut all, mut next) = (vec![spot], 0);
+        while let Some(step) = all.get(next).map(|spot| spot.step(design)) {
+            let shares = |other: &mut Spot| {
+                wiring::callees(step).any(|callee| wiring::calls(other.step(design), callee))
+            };
+            all.extend(others.extract_if(.., shares));
+            next += 1;
+        }
         all
     }
 
-    pub(super) fn set_timeouts(&mut self, spots: &[Spot], is_tight: bool) -> Option<String> {
-        let (mut callees, mut chosen) = (Vec::new(), Vec::new());
+    pub(super) fn set_timeouts(&mut self, spots: &[Spot], is_tight: bool) -> Option<()> {
+        let mut has_changed = false;
         for spots in Vec::from_iter(spots.iter().map(|spot| self.same_client(*spot))) {
             let steps = Vec::from_iter(spots.iter().map(|spot| spot.step(self.design()).clone()));
             let timeout = steps.iter().try_fold(Span::ZERO, |most, step| {
@@ -73,18 +81,15 @@ impl Draft<'_> {
                     && wiring::longest_timeout(self.design(), *spot).is_none_or(|own| own > timeout)
                     && self.set(&[*spot], &|options| options.timeout = Some(timeout)).is_some()
                 {
-                    callees.extend(wiring::callees(step).map(str::to_owned));
-                    chosen.push(timeout);
+                    has_changed = true;
                 }
             }
         }
-        let range = [*chosen.iter().min()?, *chosen.iter().max()?];
-        let callees = codes(&mut callees.iter().map(String::as_str));
-        Some(format!("Calls to {callees}: {}", super::summary::length(range)))
+        has_changed.then_some(())
     }
 }
 
-pub fn timeout(draft: &mut Draft<'_>) -> Option<String> {
+pub fn timeout(draft: &mut Draft<'_>) -> Option<()> {
     let symptom = draft.symptom;
     let mut spots = draft.blocked();
     spots.extend(wiring::untimed(draft.design(), symptom.experiment.part()?));
@@ -106,12 +111,12 @@ pub fn timed(draft: &Draft<'_>) -> Option<Vec<Spot>> {
     })
 }
 
-pub fn shorter_timeout(draft: &mut Draft<'_>) -> Option<String> {
+pub fn shorter_timeout(draft: &mut Draft<'_>) -> Option<()> {
     draft.set_timeouts(&timed(draft)?, true)
 }
 
 /// Ends the calls to the victim before their callers give up, in a flow that waits for it and can do without it.
-pub fn inner_timeout(draft: &mut Draft<'_>) -> Option<String> {
+pub fn inner_timeout(draft: &mut Draft<'_>) -> Option<()> {
     let (design, experiment, Harmed::Flows(flows)) =
         (draft.design(), &draft.symptom.experiment, &draft.symptom.harmed)
     else {
@@ -130,7 +135,7 @@ pub fn inner_timeout(draft: &mut Draft<'_>) -> Option<String> {
     draft.set_timeouts(&spots, true)
 }
 
-pub fn breaker(draft: &mut Draft<'_>) -> Option<String> {
+pub fn breaker(draft: &mut Draft<'_>) -> Option<()> {
     let (mut spots, victim) =
         (timed(draft)?, draft.design().part(draft.symptom.experiment.part()?)?);
     spots.retain(|spot| !spot.step(draft.design()).options.has_breaker);
@@ -139,15 +144,14 @@ pub fn breaker(draft: &mut Draft<'_>) -> Option<String> {
     // Failures in a row would let one dead shard open it for all.
     let rate =
         (victim.kind == Kind::Store && victim.get(Setting::Shards) > 2).then_some(Share(500_000));
-    let steps = draft.set(&spots, &|options| {
+    draft.set(&spots, &|options| {
         (options.has_breaker, options.breaker_rate, options.breaker_time) =
             (true, rate, Some(Span::secs(3)));
-    })?;
-    Some(steps + ": a circuit breaker that opens for 3 s")
+    })
 }
 
 /// Gives the database connection back before a slow call.
-pub fn release(draft: &mut Draft<'_>) -> Option<String> {
+pub fn release(draft: &mut Draft<'_>) -> Option<()> {
     let (design, symptom) = (draft.design(), draft.symptom);
 
     let short = symptom
@@ -163,26 +167,25 @@ pub fn release(draft: &mut Draft<'_>) -> Option<String> {
         .into_iter()
         .find(|spot| wiring::holds_connection(design, *spot))?;
     draft.part(name)?.set(Setting::HoldConnection, 0);
-    Some(format!("{name}: releases its database connection before other calls"))
+    Some(())
 }
 
 /// Lets calls to a dead cache fail at once, so that reads go on to the database.
-pub fn fail_fast(draft: &mut Draft<'_>) -> Option<String> {
+pub fn fail_fast(draft: &mut Draft<'_>) -> Option<()> {
     let (design, cache) = (
         draft.design().clone(),
         draft.subject().filter(|part| part.kind == Kind::Cache)?.name.clone(),
     );
     let reads = draft.spots(&|_, step| matches!(&step.verb, Verb::Read { from, or_else: Some(_), .. } if *from == cache));
-    let services = || reads.iter().map(|spot| wiring::service(&design, *spot));
-    for service in services() {
+    for service in reads.iter().map(|spot| wiring::service(&design, *spot)) {
         draft.part(service)?.set(Setting::CacheReconnect, 0);
     }
-    Some(format!("{}: calls to a dead `{cache}` fail at once", names(&mut services())))
+    Some(())
 }
 
 /// Lets a load balancer that ejects instances give up before its clients do. All calls behind it must end sooner, or a
 /// stalled dependency would get every instance ejected.
-pub fn upstream_timeout(draft: &mut Draft<'_>) -> Option<String> {
+pub fn upstream_timeout(draft: &mut Draft<'_>) -> Option<()> {
     let flows = draft
         .design()
         .flows
@@ -202,11 +205,11 @@ pub fn upstream_timeout(draft: &mut Draft<'_>) -> Option<String> {
         .then_some(())?;
     let balancer = draft.subject().filter(|part| part.get(Setting::FailTimeout) > 0)?;
     balancer.set(Setting::Timeout, Span::secs(seconds).as_micros());
-    Some(format!("{}: ejects an instance that has not responded in {seconds} s", balancer.name))
+    Some(())
 }
 
 /// Gives each service behind the load balancer a health check.
-pub fn probe(draft: &mut Draft<'_>) -> Option<String> {
+pub fn probe(draft: &mut Draft<'_>) -> Option<()> {
     let design = draft.design().clone();
     let is_behind = |part: &&Part| {
         part.probe.is_none()
@@ -220,19 +223,18 @@ pub fn probe(draft: &mut Draft<'_>) -> Option<String> {
         let endpoint = draft.edit.new_endpoint(service, "alive", Vec::new());
         draft.part(service)?.probe = Some(Probe { endpoint, restarts: false });
     }
-    Some(format!("{}: a health check that calls no dependency", number_words::list(&services)))
+    Some(())
 }
 
-pub fn shallow_probe(draft: &mut Draft<'_>) -> Option<String> {
+pub fn shallow_probe(draft: &mut Draft<'_>) -> Option<()> {
     let probed = draft.subject()?.probe.clone()?.endpoint;
     draft.design().endpoint(&probed).filter(|endpoint| !endpoint.stages.is_empty())?;
     let endpoint = draft.edit.new_endpoint(&probed.service, "alive", Vec::new());
     draft.subject()?.probe.as_mut()?.endpoint = endpoint;
-    Some(format!("{}: its health check calls no dependency", probed.service))
+    Some(())
 }
 
-pub fn no_restarts(draft: &mut Draft<'_>) -> Option<String> {
+pub fn no_restarts(draft: &mut Draft<'_>) -> Option<()> {
     draft.subject()?.probe.as_mut()?.restarts = false;
-    (draft.symptom.kind == crate::Weakness::NoRecovery)
-        .then(|| format!("{}: a failed health check restarts no instance", draft.symptom.subject))
+    (draft.symptom.kind == crate::Weakness::NoRecovery).then_some(())
 }

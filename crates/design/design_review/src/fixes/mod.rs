@@ -4,23 +4,25 @@
 mod bulkheads;
 mod data;
 mod draft;
+mod edit;
 mod isolation;
 mod jobs;
+mod overlap;
 mod overload;
 mod redundancy;
 mod settings;
 mod sizes;
 mod summary;
+mod words;
 
-pub use settings::caveats;
+pub use edit::{Edit, applied, is_same};
+pub(crate) use overlap::overlap;
 pub use summary::summarised;
 
 use crate::baseline::Baseline;
-use crate::marks::{code, plain, quotes_as_code};
 use crate::report::{Change, Weakness};
 use crate::symptom::{Cause, Symptom};
 use design::Design;
-use design::edit::Edit;
 use draft::Draft;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -29,12 +31,13 @@ pub struct Remedy {
     pub pattern: &'static str,
     pub lab: &'static str,
     pub causes: &'static [Cause],
-    /// Makes the edit, and returns it in words: a subject, a colon, and what that gets.
-    edit: fn(&mut Draft<'_>) -> Option<String>,
+    /// Makes the edit, if it applies. `summary` reads off the design what has changed.
+    edit: fn(&mut Draft<'_>) -> Option<()>,
     pub trade_off: &'static str,
 }
 
 const TIMED_OUT: &str = "A write that timed out may still take effect.";
+pub(crate) const SLOW_CALLS_FAIL: &str = "More of the slow calls fail.";
 
 /// Of the rows for one cause, the earlier is tried first.
 #[rustfmt::skip]
@@ -45,7 +48,7 @@ pub const TABLE: &[Remedy] = {
     const JOBS: &str = "A job can then run twice.";
     const LOAD: &[Cause] = &[Overload, NoSpare, Metastable, SharedThreads, HealthCheck];
     const fn row(pattern: &'static str, lab: &'static str, causes: &'static [Cause],
-        edit: fn(&mut Draft<'_>) -> Option<String>, trade_off: &'static str) -> Remedy {
+        edit: fn(&mut Draft<'_>) -> Option<()>, trade_off: &'static str) -> Remedy {
         Remedy { pattern, lab, causes, edit, trade_off }
     }
     &[
@@ -82,7 +85,7 @@ pub const TABLE: &[Remedy] = {
         row("persistence", "write-ahead-log", &[Data(DataLoss), Metastable], data::persistence, "A crash still loses the last second, and all keys must fit in memory."),
         row("cache replica", "failover", &[NoSpare], redundancy::cache_replica, "A failover loses the last cached writes."),
         row("passive health check", "load-balancing", &[Frozen], isolation::upstream_timeout, "Slow responses eject an instance too, and a write that times out is not sent again."),
-        row("health check", "load-balancing", &[Frozen], isolation::probe, "Requests fail until the check ejects the instance. Open-source nginx has no such check."),
+        row("health check", "load-balancing", &[Frozen], isolation::probe, "Requests fail until the check ejects the instance."),
         row("redundancy", "load-balancing", &[NoSpare], redundancy::spare, ""),
         row("readiness check", "load-balancing", &[HealthCheck], isolation::no_restarts,
             "Nothing restarts an instance that is really stuck."),
@@ -96,7 +99,7 @@ pub const TABLE: &[Remedy] = {
         row("shorter inner timeout", "retry-storm", WAITS, isolation::inner_timeout, "More responses lack their optional part."),
         row("early release of the connection", "blocking-queue", &[NoTimeout, SharedThreads, Overload], isolation::release, "The queries before and after the call are two transactions."),
         row("circuit breaker", "retry-storm", WAITS, isolation::breaker, ""),
-        row("timeout", "retry-storm", WAITS, isolation::shorter_timeout, "More of the slow calls fail."),
+        row("timeout", "retry-storm", WAITS, isolation::shorter_timeout, SLOW_CALLS_FAIL),
         row("retry budget", "retry-storm", &[Metastable, SharedThreads, NoSpare], overload::budget, ""),
         row("bulkhead", "threads", &[NoTimeout, SharedThreads, NoisyNeighbour], bulkheads::bulkhead, "It is one more deployment to run."),
         row("request coalescing", "cache-strategies", &[Metastable, NoSpare], overload::coalescing, ""),
@@ -125,7 +128,7 @@ pub const TABLE: &[Remedy] = {
 };
 
 impl Remedy {
-    /// The design with this edit against a symptom, if that changes it and leaves it valid.
+    /// The design with this edit against a symptom, if that changes it and leaves it valid. The change has no words yet.
     pub fn apply(
         &self,
         design: &Design,
@@ -136,34 +139,26 @@ impl Remedy {
             return None;
         }
         // As its own task, a design keeps what its flows promise.
-        let (task, words) = (Some(Rc::new(design.clone())), Cell::new(None));
-        let mut edit = Edit::apply(design, task, &|edit| {
-            words.set((self.edit)(&mut Draft { edit, symptom, baseline }))
+        let (task, applies) = (Some(Rc::new(design.clone())), Cell::new(None));
+        let mut edit = design::edit::Edit::apply(design, task, &|edit| {
+            applies.set((self.edit)(&mut Draft { edit, symptom, baseline }))
         })
         .ok()?;
-        let mut words = words.take()?;
+        applies.get()?;
         if baseline.has_real_failovers() {
-            words += &redundancy::real_failovers(design, &mut edit.design);
+            redundancy::real_failovers(design, &mut edit.design);
         }
         let change = Change {
-            edit: plain(&words),
-            marked: marked(&words),
-            settings: settings::changed(design, &edit.design),
             pattern: self.pattern,
             lab: self.lab,
             trade_off: match self.trade_off {
                 "" if symptom.is_collapse() && self.causes.contains(&Cause::Overload) => {
                     "A greater surge can still cause a collapse."
                 }
-                "" if self.pattern == "redundancy"
-                    && design
-                        .part(&symptom.subject)
-                        .is_some_and(|it| it.kind == design::Kind::Queue) =>
-                {
-                    "A standby broker takes over at once here, but under Sentinel after 30 s."
-                }
                 own => own,
             },
+            edits: edit::between(design, &edit.design),
+            ..Change::default()
         };
         let keeps_needs = edit
             .design
@@ -174,18 +169,4 @@ impl Remedy {
         let is_changed = Design { places: design.places.clone(), ..edit.design.clone() } != *design;
         (is_changed && keeps_needs).then_some((edit.design, change))
     }
-}
-
-/// The words of an edit, with the names of its subject as code. That is a list of names, unless it is marked already.
-fn marked(words: &str) -> String {
-    let (subject, rest) = words.split_at(words.find(": ").unwrap_or(0));
-    if subject.contains(['`', '“']) {
-        return quotes_as_code(words);
-    }
-    let name = |word: &str| match word.strip_suffix(',') {
-        _ if word == "and" => word.to_owned(),
-        Some(name) => code(name) + ",",
-        None => code(word),
-    };
-    Vec::from_iter(subject.split(' ').map(name)).join(" ") + &quotes_as_code(rest)
 }

@@ -1,7 +1,8 @@
 //! The real settings that make an edit. `tests/reality` pastes the texts of the same table into real applications.
 
+use super::edit::Edit;
 use crate::wiring;
-use design::{Design, Kind, Part, Product, QUORUM, Setting, Stack, Step};
+use design::{Design, Kind, Part, Product, QUORUM, Setting, Stack, StepOption, Verb};
 use kernel::decimal::plain;
 
 /// A row has its stacks or products, its settings, its text, and the cases that run the text.
@@ -15,8 +16,13 @@ fn rows() -> impl Iterator<Item = [&'static str; 4]> {
     TABLE.lines().skip(1).filter_map(|line| Vec::from_iter(line.split('\t')).try_into().ok())
 }
 
-fn processes(part: &Part) -> u64 {
-    part.get(Setting::Processes).max(1)
+/// What an edit is in a real system.
+#[derive(Default)]
+pub struct Real {
+    /// Its setting, if one is known.
+    pub text: Option<String>,
+    /// Where the model is kinder than the product, as a clause after “Unlike the model, ”.
+    pub caveat: Option<&'static str>,
 }
 
 /// The text for a setting of a stack or product. A design counts threads and pools for each instance, and libraries
@@ -24,7 +30,7 @@ fn processes(part: &Part) -> u64 {
 fn text(of: &str, setting: &str, value: u64, part: &Part) -> Option<String> {
     let has = |list: &str, word| list.split(' ').any(|own| own == word);
     let [.., text, cases] = rows().find(|row| has(row[0], of) && has(row[1], setting))?;
-    let processes = processes(part);
+    let processes = part.get(Setting::Processes).max(1);
     let numbers = [
         ("{n}", value),
         ("{ms}", value / 1_000),
@@ -45,21 +51,95 @@ fn of_stack(service: &Part, setting: &str, value: u64) -> Option<String> {
     text(service.stack?.name(), setting, value, service)
 }
 
-/// The text for a setting that has changed. A component without a product gets that of the usual one.
+/// A component without a product gets the text of the usual one, and that says so.
+fn of_product(part: &Part, usual: [&str; 2], setting: &str, value: u64) -> Option<String> {
+    let [name, label] = usual;
+    match part.product {
+        _ if part.is_managed() => None,
+        Some(product) => text(product.name(), setting, value, part),
+        None => {
+            text(name, setting, value, part).map(|text| match text.to_lowercase().contains(name) {
+                true => text,
+                false => format!("{text}, for {label}"),
+            })
+        }
+    }
+}
+
+fn words(product: Product) -> [&'static str; 2] {
+    [product.name(), product.label()]
+}
+
+/// Job libraries keep their queues in Redis, which a design has as a queue without order and without a product.
+fn is_redis(queue: &Part) -> bool {
+    queue.timed_by().is_some()
+}
+
+/// The queues from which a service takes jobs, and whether it also serves requests.
+fn roles<'a>(design: &'a Design, service: &Part) -> (Vec<&'a Part>, bool) {
+    let own = design.endpoints.iter().filter(|it| it.address.service == service.name);
+    let is_called = design.steps().any(|step| {
+        !step.verb.is_message() && design.targets(&step.verb).any(|to| to.service == service.name)
+    });
+    let is_entry =
+        design.flows.iter().flat_map(|flow| &flow.to).any(|to| to.service == service.name);
+    (own.flat_map(|it| wiring::brokers(design, &it.address)).collect(), is_called || is_entry)
+}
+
+/// Whether a service calls components of a kind, and all of them with the client that its stack names.
+fn has_client(design: &Design, service: &Part, kind: Kind) -> bool {
+    let own = wiring::spots(design, &|name, _| name == service.name);
+    let callees = own.iter().flat_map(|spot| wiring::callees(spot.step(design)));
+    let mut callees =
+        callees.filter_map(|name| design.part(name)).filter(|it| it.kind == kind).peekable();
+    callees.peek().is_some() && callees.all(Part::has_known_client)
+}
+
+fn of_service(design: &Design, service: &Part, setting: Setting) -> Option<String> {
+    let (name, value, (queues, serves)) =
+        (setting.name(), service.get(setting), roles(design, service));
+    // A web server has no say in jobs, and a job library none in requests.
+    let has_its_role = match service.stack {
+        Some(Stack::Celery | Stack::Sidekiq | Stack::Bullmq) => !serves,
+        _ => queues.is_empty(),
+    };
+    match (setting, service.stack) {
+        // The backlog of a listening socket refuses nothing: clients send their SYN again.
+        (Setting::Backlog, _) => {
+            let balancer = wiring::balancer(design, &service.name)?;
+            of_product(balancer, words(Product::Nginx), name, value + service.get(Setting::Threads))
+        }
+        (Setting::Threads | Setting::Processes | Setting::AckEarly | Setting::Attempts, _)
+            if !has_its_role =>
+        {
+            None
+        }
+        // Without `processes`, each thread of Django is a worker of gunicorn.
+        (Setting::Threads | Setting::Processes, Some(Stack::Django))
+            if service.get(Setting::Processes) > 0 =>
+        {
+            text(Stack::Flask.name(), name, value, service)
+        }
+        (Setting::Processes, Some(Stack::Celery)) => {
+            of_stack(service, name, service.get(Setting::Threads))
+        }
+        (Setting::AckEarly, Some(Stack::Celery)) if !queues.iter().copied().all(is_redis) => {
+            of_stack(service, "ack-without-redis", value)
+        }
+        (Setting::Pool | Setting::HoldConnection, _)
+            if !has_client(design, service, Kind::Store) =>
+        {
+            None
+        }
+        (Setting::CacheReconnect, _) if !has_client(design, service, Kind::Cache) => None,
+        _ => of_stack(service, name, value),
+    }
+}
+
 fn of_part(design: &Design, part: &Part, setting: Setting) -> Option<String> {
     let (name, value) = (setting.name(), part.get(setting));
     let (usual, name, value) = match (part.kind, setting) {
-        // The backlog of a listening socket refuses nothing: clients send their SYN again.
-        (Kind::Service, Setting::Backlog) => {
-            (Product::Nginx, name, value + part.get(Setting::Threads))
-        }
-        // Without `processes`, each thread of Django is a worker of gunicorn.
-        (Kind::Service, Setting::Threads | Setting::Processes)
-            if part.stack == Some(Stack::Django) && part.get(Setting::Processes) > 0 =>
-        {
-            return text(Stack::Flask.name(), name, value, part);
-        }
-        (Kind::Service, _) => return of_stack(part, name, value),
+        (Kind::Service, _) => return of_service(design, part, setting),
         (Kind::Store, Setting::Sync) if value == QUORUM => {
             (Product::Postgres, "quorum", design.copies(part) / 2)
         }
@@ -71,82 +151,119 @@ fn of_part(design: &Design, part: &Part, setting: Setting) -> Option<String> {
         (Kind::LoadBalancer, _) => (Product::Nginx, name, value),
         _ => return None,
     };
-    text(part.product.unwrap_or(usual).name(), name, value, part).filter(|_| !part.is_managed())
+    of_product(part, words(usual), name, value)
 }
 
-pub fn of_timeout(service: &Part, callee: &Part, micros: u64) -> Option<String> {
-    if service.stack.is_none() || !callee.has_known_client() {
-        return (callee.kind == Kind::Store).then(|| "Set it in the database client.".to_owned());
-    }
-    let setting = callee.timed_by()?.name();
-    // A job library has its own connections to Redis.
-    of_stack(service, if callee.kind == Kind::Queue { "broker-timeout" } else { setting }, micros)
-}
-
-/// Where printed settings do less than the model, by a word of their text.
-const CAVEATS: [(&str, &str); 2] = [
-    (
-        "tcp_user_timeout",
-        "A database timeout ends each call. The printed ones of psycopg and Active Record end the wait for a lock, a \
-         slow query or a silent host, but not for a frozen server process.",
-    ),
-    (
-        "query_timeout",
-        "A call that timed out frees its connection. In a transaction of pg, call `client.release(error)` for that, or \
-         a dead connection returns to the pool.",
-    ),
-];
-
-/// The marked sentences for these settings.
-pub fn caveats(texts: &[&String]) -> Vec<String> {
-    let due = CAVEATS.iter().filter(|(word, _)| texts.iter().any(|text| text.contains(word)));
-    due.map(|(_, sentence)| (*sentence).to_owned()).collect()
-}
-
-/// The settings for what an edit has changed, each once.
-pub fn changed(before: &Design, after: &Design) -> Vec<String> {
-    let mut all = Vec::new();
-    let mut add = |text: Option<String>| all.extend(text.filter(|text| !all.contains(text)));
-    for (old, part) in before.parts.iter().zip(&after.parts) {
-        for &(setting, _) in part.kind.settings() {
-            // More processes bring their own threads and pools.
-            let is_kept = old.get(setting) == part.get(setting)
-                || matches!(setting, Setting::Threads | Setting::Pool)
-                    && old.get(setting) * processes(part) == part.get(setting) * processes(old);
-            if !is_kept {
-                add(of_part(after, part, setting));
-            }
+/// Where the model is kinder to this setting than a real system.
+fn caveat(before: &Design, after: &Design, part: &Part, setting: Setting) -> Option<&'static str> {
+    let is_first_spare = before.part(&part.name).is_some_and(|old| !wiring::has_spare(before, old));
+    let is_read = |step: &design::Step| {
+        matches!(step.verb, Verb::Read { .. })
+            && wiring::calls(step, &part.name)
+            && !(step.options.is_primary || step.options.is_for_update)
+    };
+    Some(match (part.kind, setting) {
+        (Kind::Queue, Setting::Machines) if is_first_spare && is_redis(part) => {
+            "Redis Sentinel needs 30 s to fail over"
         }
-        if old.probe.is_none() && part.probe.is_some() {
-            add(text("haproxy", "probe", 0, part));
+        (Kind::Queue, Setting::Machines) if is_first_spare => {
+            "a real broker needs time to fail over"
         }
-    }
-    for spot in wiring::spots(after, &|_, _| true) {
-        let step = spot.step(after);
-        let Some(service) = after.part(wiring::service(after, spot)) else { continue };
-        let stages = before.endpoints.get(spot.endpoint).into_iter().flat_map(|it| &it.stages);
-        let olds = Vec::from_iter(stages.flatten().filter(|old| old.verb == step.verb));
-        // An edit that adds a step is not about its options.
-        let is_new = |is_kept: &dyn Fn(&Step) -> bool| {
-            !olds.is_empty() && !olds.iter().any(|old| is_kept(old))
-        };
-        let options = &step.options;
-        if let Some(timeout) = options.timeout
-            && is_new(&|old| old.options.timeout == options.timeout)
+        (Kind::Store | Kind::Cache, Setting::Replicas)
+            if is_first_spare && after.steps().any(is_read) =>
         {
-            for callee in wiring::callees(step).filter_map(|callee| after.part(callee)) {
-                add(of_timeout(service, callee, timeout.as_micros()));
-            }
+            "a default client reads from no replica"
+        }
+        (Kind::Store, Setting::Failover) if part.product == Some(Product::Mysql) => {
+            "MySQL promotes no replica by itself"
+        }
+        (Kind::Service, Setting::AckEarly) if roles(after, part).0.into_iter().any(is_redis) => {
+            "Redis redelivers a job only after a minute or more"
+        }
+        _ => return None,
+    })
+}
+
+/// Any edit but a timeout.
+pub fn of(edit: &Edit, before: &Design, after: &Design) -> Real {
+    let real = || match edit {
+        Edit::Setting(name, setting, _) => {
+            let part = after.part(name)?;
+            // The setting of synchronous writes counts the replicas.
+            let has_new_sync = before
+                .part(name)
+                .is_some_and(|old| old.get(Setting::Sync) != part.get(Setting::Sync));
+            let counted_by = if *setting == Setting::Replicas && has_new_sync {
+                Setting::Sync
+            } else {
+                *setting
+            };
+            Some(Real {
+                text: of_part(after, part, counted_by),
+                caveat: caveat(before, after, part, *setting),
+            })
+        }
+        Edit::Probe(name, Some(_)) if before.part(name).is_none_or(|old| old.probe.is_none()) => {
+            let text =
+                of_product(wiring::balancer(after, name)?, ["haproxy", "HAProxy"], "probe", 0);
+            Some(Real { text, caveat: None })
         }
         // The libraries count failures in a row, and no rate.
-        if let (Some(time), None) = (options.breaker_time, options.breaker_rate)
-            && is_new(&|old| old.options.has_breaker)
-        {
-            add(of_stack(service, "breaker", time.as_micros()));
+        Edit::Option(step, StepOption::Breaker | StepOption::BreakerTime, Some(_)) => {
+            let options = step.spot(after)?.step(after).options;
+            let time = options.breaker_time.filter(|_| options.breaker_rate.is_none())?;
+            Some(Real {
+                text: of_stack(after.part(&step.endpoint.service)?, "breaker", time.as_micros()),
+                caveat: None,
+            })
         }
-    }
-    all
+        _ => None,
+    };
+    real().unwrap_or_default()
 }
+
+/// The timeout of a service's calls to a component. Only HTTP clients take one for each call, so the others have no
+/// setting unless it `is_for_all` calls.
+pub fn of_timeout(
+    design: &Design,
+    service: &str,
+    callee: &str,
+    micros: u64,
+    is_for_all: bool,
+) -> Real {
+    let text = || {
+        let (service, callee) =
+            (design.part(service)?, design.part(callee).filter(|it| it.has_known_client())?);
+        let setting = callee.timed_by()?.name();
+        let library = |stack| match stack {
+            Stack::Express | Stack::Bullmq => Stack::Bullmq,
+            Stack::Rails | Stack::Sidekiq => Stack::Sidekiq,
+            Stack::Flask | Stack::Django | Stack::Fastapi => Stack::Celery,
+            other => other,
+        };
+        let mut workers = design.parts.iter().filter(|it| roles(design, it).0.contains(&callee));
+        match callee.kind {
+            Kind::Service | Kind::Outside => of_stack(service, setting, micros),
+            _ if !is_for_all => None,
+            // A job library has its own connections to Redis. Sender and worker must use the same library.
+            Kind::Queue => of_stack(service, "broker-timeout", micros).filter(|_| {
+                workers.all(|it| {
+                    it.stack.is_none() || it.stack.map(library) == service.stack.map(library)
+                })
+            }),
+            _ => of_stack(service, setting, micros),
+        }
+    };
+    let text = text();
+    let caveat = CAVEATS.iter().find(|(word, _)| text.as_ref().is_some_and(|it| it.contains(word)));
+    Real { text, caveat: caveat.map(|(_, clause)| *clause) }
+}
+
+/// Where printed timeouts do less than the model's, by a word of their text.
+const CAVEATS: [(&str, &str); 2] = [
+    ("tcp_user_timeout", "the real driver keeps waiting for a frozen database"),
+    ("query_timeout", "pg reuses a dead connection unless you call `client.release(error)`"),
+];
 
 #[cfg(test)]
 mod tests;

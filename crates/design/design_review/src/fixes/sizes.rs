@@ -5,8 +5,6 @@ use crate::experiments::{fans_out, is_hybrid};
 use crate::report::Resource::{self, Connections, Cpu, HotKey, Network, Partitions, Pool, Threads};
 use crate::wiring;
 use design::{Each, Keys, Kind, Options, Setting, Step, Verb};
-use design_sim::simulation::machine_label;
-use number_words::{counted, list};
 
 /// The utilisation for which an overloaded component is sized.
 const TARGET: f64 = 0.6;
@@ -23,27 +21,26 @@ impl Draft<'_> {
     }
 
     /// Raises a setting of the bottleneck, if it has that setting and lacks one of these resources.
-    fn grow(&mut self, resources: &[Resource], setting: Setting, noun: &str) -> Option<String> {
+    fn grow(&mut self, resources: &[Resource], setting: Setting) -> Option<()> {
         let part = self
             .bottleneck(resources)
             .filter(|part| !part.is_managed() || part.kind == Kind::Queue)?;
         let most = if setting == Setting::Machines { part.get(Setting::Autoscale) } else { 0 };
         let size = Some(part.get(setting).max(most)).filter(|size| *size > 0)?;
         let size = self.grown(size).min(setting.range().2);
-        let part = self.bottleneck(resources)?;
-        part.tune(setting, size);
-        Some(format!("{}: {}", part.name, counted(size, noun)))
+        self.bottleneck(resources)?.tune(setting, size);
+        Some(())
     }
 }
 
-pub fn machines(draft: &mut Draft<'_>) -> Option<String> {
+pub fn machines(draft: &mut Draft<'_>) -> Option<()> {
     let resources = [Cpu, Network, Connections];
-    let kind = draft.bottleneck(&resources).filter(|part| part.kind != Kind::Queue)?.kind;
-    draft.grow(&resources, Setting::Machines, machine_label(kind))
+    draft.bottleneck(&resources).filter(|part| part.kind != Kind::Queue)?;
+    draft.grow(&resources, Setting::Machines)
 }
 
 /// A managed product has no machines to add. Its cores and its limit stand for the capacity that one pays for.
-pub fn provision(draft: &mut Draft<'_>) -> Option<String> {
+pub fn provision(draft: &mut Draft<'_>) -> Option<()> {
     let setting = if draft.bottleneck(&[Resource::Quota]).is_some() {
         Setting::Limit
     } else {
@@ -54,58 +51,56 @@ pub fn provision(draft: &mut Draft<'_>) -> Option<String> {
         .bottleneck(&[Cpu, Resource::Quota])
         .filter(|part| part.is_managed() && !part.kind.is_managed())?;
     part.set(setting, factor * part.get(setting));
-    Some(format!("{}: {factor}× its provisioned capacity", part.name))
+    Some(())
 }
 
 /// Puts the idle cores of each instance to work.
-pub fn processes(draft: &mut Draft<'_>) -> Option<String> {
+pub fn processes(draft: &mut Draft<'_>) -> Option<()> {
     let usable =
         draft.bottleneck(&[Cpu]).filter(|part| part.usable_cores() < part.cores())?.usable_cores();
     let size = draft.grown(usable);
     let service = draft.bottleneck(&[Cpu])?;
     service.tune(Setting::Processes, size.min(service.cores()));
-    Some(format!("{}: {} processes an instance", service.name, service.usable_cores()))
+    Some(())
 }
 
 /// A service with `processes` gets one for each core. Its idle cores come first.
-pub fn cores(draft: &mut Draft<'_>) -> Option<String> {
+pub fn cores(draft: &mut Draft<'_>) -> Option<()> {
     draft.bottleneck(&[Cpu]).filter(|part| part.usable_cores() == part.cores())?;
-    let words = draft.grow(&[Cpu], Setting::Cores, "core")?;
+    draft.grow(&[Cpu], Setting::Cores)?;
     let part = draft.bottleneck(&[Cpu])?;
-    if part.usable_cores() == part.cores() {
-        return Some(words);
+    if part.usable_cores() < part.cores() {
+        part.tune(Setting::Processes, part.cores());
     }
-    part.tune(Setting::Processes, part.cores());
-    Some(words + ", and a process for each")
+    Some(())
 }
 
-pub fn shards(draft: &mut Draft<'_>) -> Option<String> {
-    let key = draft.bottleneck(&[Cpu, Network])?.kind.key(Setting::Shards);
-    draft.grow(&[Cpu, Network], Setting::Shards, key.trim_end_matches('s'))
+pub fn shards(draft: &mut Draft<'_>) -> Option<()> {
+    draft.grow(&[Cpu, Network], Setting::Shards)
 }
 
-pub fn threads(draft: &mut Draft<'_>) -> Option<String> {
+pub fn threads(draft: &mut Draft<'_>) -> Option<()> {
     // More threads only put off the day on which all of them wait for ever.
     let victim = draft.symptom.experiment.part();
     victim.is_none_or(|victim| wiring::untimed(draft.design(), victim).is_empty()).then_some(())?;
-    draft.grow(&[Threads], Setting::Threads, "thread")
+    draft.grow(&[Threads], Setting::Threads)
 }
 
-pub fn partitions(draft: &mut Draft<'_>) -> Option<String> {
+pub fn partitions(draft: &mut Draft<'_>) -> Option<()> {
     draft.bottleneck(&[Partitions]).filter(|queue| !queue.is_work_queue())?;
-    draft.grow(&[Partitions], Setting::Partitions, "partition")
+    draft.grow(&[Partitions], Setting::Partitions)
 }
 
-pub fn batches(draft: &mut Draft<'_>) -> Option<String> {
+pub fn batches(draft: &mut Draft<'_>) -> Option<()> {
     let queue = draft.bottleneck(&[Partitions]).filter(|queue| queue.get(Setting::Batch) < 100)?;
     queue.set(Setting::Batch, 100);
-    Some(format!("{}: batches of 100 jobs", queue.name))
+    Some(())
 }
 
 /// Enlarges a pool that is too small, or fits all pools into the connections of their database.
-pub fn pools(draft: &mut Draft<'_>) -> Option<String> {
-    if let Some(words) = draft.grow(&[Pool], Setting::Pool, "pooled connection") {
-        return Some(words);
+pub fn pools(draft: &mut Draft<'_>) -> Option<()> {
+    if draft.grow(&[Pool], Setting::Pool).is_some() {
+        return Some(());
     }
     let store = draft.bottleneck(&[Connections]).filter(|part| part.kind == Kind::Store)?.clone();
     let design = draft.design().clone();
@@ -119,27 +114,23 @@ pub fn pools(draft: &mut Draft<'_>) -> Option<String> {
     let machines: u64 =
         callers().map(|part| design.machines(part).max(part.get(Setting::Autoscale))).sum();
     let size = (store.get(Setting::Connections) / machines.max(1)).max(1);
-    let names = Vec::from_iter(callers().map(|part| part.name.clone()));
-    for name in &names {
-        draft.part(name)?.set(Setting::Pool, size);
+    for caller in callers() {
+        draft.part(&caller.name)?.set(Setting::Pool, size);
     }
-    Some(format!("{}: {}", list(&names), counted(size, "pooled connection")))
+    Some(())
 }
 
-pub fn sharded_counter(draft: &mut Draft<'_>) -> Option<String> {
+pub fn sharded_counter(draft: &mut Draft<'_>) -> Option<()> {
     let store = draft.bottleneck(&[HotKey])?.name.clone();
     let adds = draft.spots(&|_, step| matches!(&step.verb, Verb::Add { to, .. } if *to == store));
     let counters =
         adds.iter().map(|spot| spot.step(draft.design()).options.split.unwrap_or(1)).max()?;
     let counters = draft.grown(counters.into()).next_power_of_two().min(1_000) as u32;
-    Some(format!(
-        "{}: one of {counters} counters",
-        draft.set(&adds, &|options| options.split = Some(counters))?
-    ))
+    draft.set(&adds, &|options| options.split = Some(counters))
 }
 
 /// Lets a read, which takes no lock, turn away the requests for a unique key that is taken.
-pub fn check_first(draft: &mut Draft<'_>) -> Option<String> {
+pub fn check_first(draft: &mut Draft<'_>) -> Option<()> {
     let store = draft.bottleneck(&[HotKey])?.name.clone();
     let spot =
         *draft.spots(&|_, step| step.options.is_if_free && wiring::calls(step, &store)).first()?;
@@ -150,11 +141,11 @@ pub fn check_first(draft: &mut Draft<'_>) -> Option<String> {
     let mut read = Step::plain(Verb::Read { data, from: store, or_else: None });
     read.options.timeout = write.options.timeout;
     endpoint.stages.insert(spot.stage, vec![read]);
-    Some(format!("“{}”: only after a read has found the key free", write.verb))
+    Some(())
 }
 
 /// Caches the reads of endpoints that write nothing of that data.
-pub fn cache(draft: &mut Draft<'_>) -> Option<String> {
+pub fn cache(draft: &mut Draft<'_>) -> Option<()> {
     draft.symptom.shortfall.filter(|shortfall| *shortfall >= WORTH_A_CACHE)?;
     let store =
         draft.bottleneck(&[Cpu, Network]).filter(|part| part.kind == Kind::Store)?.name.clone();
@@ -183,11 +174,11 @@ pub fn cache(draft: &mut Draft<'_>) -> Option<String> {
         &[(Setting::Machines, 3), (Setting::Entries, entries), (Setting::Ttl, 600_000_000)],
     );
     reads.iter().for_each(|spot| draft.edit.put_cache(*spot, cache.clone()));
-    Some(format!("Reads from `{store}`: through a cache with a TTL of 10 minutes"))
+    Some(())
 }
 
 /// Lets the readers of a feed fetch the celebrity's posts, which then need no copies.
-pub fn fan_out_on_read(draft: &mut Draft<'_>) -> Option<String> {
+pub fn fan_out_on_read(draft: &mut Draft<'_>) -> Option<()> {
     let design = Some(draft.design().clone()).filter(|design| !is_hybrid(design))?;
     let feed = design.steps().find(|step| fans_out(step))?.verb.data()?;
     let Keys::FeedOf(posts) = &design.data_set(feed)?.keys else { return None };
@@ -206,5 +197,5 @@ pub fn fan_out_on_read(draft: &mut Draft<'_>) -> Option<String> {
         draft.edit.design.endpoints[spot.endpoint].stages[spot.stage]
             .push(Step { verb: verb.clone(), options });
     }
-    Some(format!("{feed}: gets no copies of the celebrity’s posts, which each reader fetches"))
+    Some(())
 }

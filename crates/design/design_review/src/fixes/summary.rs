@@ -1,118 +1,179 @@
-//! The changes of a whole fix. Later edits of a chain overwrite earlier timeouts, so those are read off the last design.
+//! The edits of a fix as the lines of a report. Edits of one subject share a line, and so do equal edits of several.
 
-use super::settings;
-use crate::marks::{codes, distinct, plain};
+use super::edit::{Edit, StepName, between};
+use super::{settings, words};
+use crate::marks::{code, distinct, plain};
 use crate::report::Change;
 use crate::wiring;
-use design::{Design, Part};
-use kernel::Span;
-use number_words::{duration, list};
+use design::{Design, Step, StepOption};
+use number_words::list;
 
-/// The calls of a service to one component that have got a timeout.
-struct Client<'a> {
-    service: &'a Part,
-    callee: &'a Part,
-    range: [Span; 2],
-    has_write: bool,
-}
-
-/// The services that get the same timeouts by the same settings.
-struct Line<'a> {
-    callers: Vec<&'a str>,
-    words: String,
+struct Line {
+    /// The words before the subjects, such as “Calls to ”.
+    lead: String,
+    subjects: Vec<String>,
+    words: Vec<String>,
     settings: Vec<String>,
+    caveats: Vec<&'static str>,
+    /// The position of the remedy behind it.
+    source: usize,
+    edits: Vec<Edit>,
 }
 
-fn clients<'a>(before: &Design, after: &'a Design) -> Vec<Client<'a>> {
-    let mut all: Vec<Client<'_>> = Vec::new();
-    for spot in wiring::spots(after, &|_, _| true) {
-        let (step, name) = (spot.step(after), &after.endpoints[spot.endpoint].address.name);
-        // A bulkhead or a job moves a step to another service, under the name of its endpoint.
-        let olds = before.endpoints.iter().filter(|endpoint| endpoint.address.name == *name);
-        let mut olds = olds.flat_map(|endpoint| endpoint.stages.iter().flatten());
-        let is_kept = olds.any(|old| {
-            old.verb.parts().eq(step.verb.parts()) && old.options.timeout == step.options.timeout
-        });
-        let (Some(timeout), Some(service), false) =
-            (step.options.timeout, after.part(wiring::service(after, spot)), is_kept)
-        else {
+impl Line {
+    /// A reader must see which edits have a setting.
+    fn may_join(&self, other: &Line, sources: &[Change]) -> bool {
+        self.lead == other.lead
+            && self.settings.is_empty() == other.settings.is_empty()
+            && (sources[self.source].pattern == sources[other.source].pattern
+                || self.is_new() && other.is_new())
+    }
+
+    fn is_new(&self) -> bool {
+        self.subjects[0].starts_with("A new ")
+    }
+}
+
+/// Joins each line with the first one before it that `fits`.
+fn joined(lines: Vec<Line>, fits: &dyn Fn(&Line, &Line) -> bool) -> Vec<Line> {
+    let mut all: Vec<Line> = Vec::new();
+    for line in lines {
+        let Some(first) = all.iter_mut().find(|first| fits(first, &line)) else {
+            all.push(line);
             continue;
         };
-        let has_write = wiring::leads_to(after, step, &wiring::is_write);
-        for callee in wiring::callees(step).filter_map(|name| after.part(name)) {
-            match all.iter_mut().find(|it| (it.service, it.callee) == (service, callee)) {
-                Some(client) => {
-                    client.range = [client.range[0].min(timeout), client.range[1].max(timeout)];
-                    client.has_write |= has_write;
-                }
-                None => all.push(Client { service, callee, range: [timeout; 2], has_write }),
-            }
+        let pairs = [
+            (&mut first.subjects, line.subjects),
+            (&mut first.words, line.words),
+            (&mut first.settings, line.settings),
+        ];
+        for (own, more) in pairs {
+            *own = distinct(&mut own.iter().cloned().chain(more));
         }
+        first.caveats.extend(line.caveats);
+        first.edits.extend(line.edits);
     }
     all
 }
 
-pub fn length(range: [Span; 2]) -> String {
-    match range.map(|timeout| duration(timeout.as_micros() as f64 / 1e6)) {
-        [least, most] if least == most => format!("a timeout of {least}"),
-        [least, most] => format!("timeouts of {least} to {most}"),
-    }
-}
-
-/// The changes of a chain, with one for each length of timeout in place of its edits of timeouts.
-fn with_last_timeouts(changes: &[Change], before: &Design, after: &Design) -> Vec<Change> {
-    let is_timeout = |change: &&Change| change.pattern.ends_with("timeout");
-    let Some(last) = changes.iter().rfind(is_timeout) else { return changes.to_vec() };
-    let (mut clients, mut lines) = (clients(before, after), Vec::<Line<'_>>::new());
-    let has_one_caller = clients.iter().all(|client| client.service == clients[0].service);
-    let has_write = clients.iter().any(|client| client.has_write);
-    while let Some(&Client { service, range, .. }) = clients.first() {
-        let alike =
-            Vec::from_iter(clients.extract_if(.., |it| (it.service, it.range) == (service, range)));
-        let callees = codes(&mut alike.iter().map(|client| &client.callee.name[..]));
-        let words = format!("to {callees}: {}", length(range));
-        let setting =
-            |it: &Client<'_>| settings::of_timeout(service, it.callee, range[1].as_micros());
-        let settings = distinct(&mut alike.iter().filter_map(setting));
-        match lines.iter_mut().find(|line| (&line.words, &line.settings) == (&words, &settings)) {
-            Some(line) => line.callers.push(&service.name),
-            None => lines.push(Line { callers: vec![&service.name], words, settings }),
+/// A timeout is a setting of a client. So it is worded for all calls to a component, if they all have it.
+fn of_timeout(step: &StepName, micros: u64, after: &Design, line: &dyn Fn() -> Line) -> Vec<Line> {
+    let (service, mut lines) = (&step.endpoint.service, Vec::new());
+    let callees = step.spot(after).into_iter().flat_map(|spot| wiring::callees(spot.step(after)));
+    let is_only_caller = wiring::spots(after, &|name, step| {
+        name != service && wiring::callees(step).next().is_some()
+    })
+    .is_empty();
+    let lead =
+        if is_only_caller { "Calls to ".to_owned() } else { format!("Calls from `{service}` to ") };
+    let mut by_step = line();
+    for callee in callees {
+        let calls = wiring::spots(after, &|name, step| {
+            name == service && wiring::calls(step, callee) && !step.options.is_atomic
+        });
+        let is_for_all = calls
+            .iter()
+            .all(|spot| spot.step(after).options.get(StepOption::Timeout) == Some(micros));
+        let real = settings::of_timeout(after, service, callee, micros, is_for_all);
+        let (settings, caveats) = (Vec::from_iter(real.text), Vec::from_iter(real.caveat));
+        if is_for_all {
+            lines.push(Line {
+                lead: lead.clone(),
+                subjects: vec![code(callee)],
+                settings,
+                caveats,
+                ..line()
+            });
+        } else {
+            by_step.settings.extend(settings);
         }
     }
-    let trade_off =
-        if last.trade_off == super::TIMED_OUT && !has_write { "" } else { last.trade_off };
-    let timeouts = lines.into_iter().map(|Line { callers, words, settings }| {
-        let marked = match has_one_caller {
-            true => format!("Calls {words}"),
-            false => format!("Calls from {} {words}", codes(&mut callers.into_iter())),
+    if lines.is_empty() { vec![by_step] } else { lines }
+}
+
+/// The data set of a step that gets an idempotency key, if all writes of it then have one.
+fn all_writes<'a>(edit: &'a Edit, after: &Design) -> Option<&'a str> {
+    let Edit::Option(step, StepOption::Once, Some(_)) = edit else { return None };
+    let mut writes =
+        after.steps().filter(|it| wiring::is_write(it) && it.verb.data() == step.verb.data());
+    step.verb.data().filter(|_| writes.all(|it| it.options.is_once))
+}
+
+/// All edits that make `after` of `before`. Each gets the pattern of the last of the `sources` that has touched it.
+pub fn summarised(sources: &[Change], before: &Design, after: &Design) -> Vec<Change> {
+    let mut lines = Vec::new();
+    for edit in between(before, after).iter().filter(|_| !sources.is_empty()) {
+        let has_touched = |source: &Change| source.edits.iter().any(|own| own.is_like(edit));
+        let source = sources.iter().rposition(has_touched).unwrap_or(sources.len() - 1);
+        let line = || Line {
+            lead: String::new(),
+            subjects: vec![words::subject(edit, before, after)],
+            words: Vec::from_iter(
+                Some(words::words(edit, before, after)).filter(|it| !it.is_empty()),
+            ),
+            settings: Vec::new(),
+            caveats: Vec::new(),
+            source,
+            edits: vec![edit.clone()],
         };
-        Change { edit: plain(&marked), marked, settings, trade_off, ..last.clone() }
+        if let Edit::Option(step, StepOption::Timeout, Some(micros)) = edit {
+            lines.extend(of_timeout(step, *micros, after, &line));
+        } else if let Some(data) = all_writes(edit, after) {
+            lines.push(Line {
+                lead: "Writes of ".to_owned(),
+                subjects: vec![code(data)],
+                ..line()
+            });
+        } else {
+            let real = settings::of(edit, before, after);
+            let (settings, caveats) = (Vec::from_iter(real.text), Vec::from_iter(real.caveat));
+            lines.push(Line { settings, caveats, ..line() });
+        }
+    }
+    // A new component comes before the edits that name it.
+    let lines = kernel::order::sorted(lines, |line| match line.edits[0] {
+        _ if line.is_new() => (0, 0),
+        Edit::Move(..) => (1, 0),
+        _ => (2, line.source as u64),
     });
-    let first = changes.iter().take_while(|change| !is_timeout(change)).count();
-    let mut all = Vec::from_iter(changes.iter().filter(|change| !is_timeout(change)).cloned());
-    all.splice(first..first, timeouts);
-    all
-}
-
-/// The changes of a chain as a reader gets them. Those that do the same to several subjects are one.
-pub fn summarised(changes: &[Change], before: &Design, after: &Design) -> Vec<Change> {
-    let mut all: Vec<(Vec<String>, Change)> = Vec::new();
-    for change in with_last_timeouts(changes, before, after) {
-        let (subject, words) = change.marked.split_at(change.marked.find(": ").unwrap_or(0));
-        let is_alike = |(subjects, other): &&mut (Vec<String>, Change)| {
-            subject.starts_with('`')
-                && !subject.contains("` and `")
-                && (other.pattern, &other.settings) == (change.pattern, &change.settings)
-                && other.marked == list(subjects) + words
-        };
-        match all.iter_mut().find(is_alike) {
-            Some((subjects, other)) => {
-                subjects.push(subject.to_owned());
-                other.marked = list(subjects) + words;
-                other.edit = plain(&other.marked);
+    let lines = joined(lines, &|first, line| {
+        first.may_join(line, sources) && first.subjects == line.subjects
+    });
+    let lines = joined(lines, &|first, line| {
+        first.may_join(line, sources)
+            && first.words == line.words
+            && (first.settings == line.settings || !first.lead.is_empty())
+    });
+    let change = |Line { lead, subjects, words, settings, caveats, source, edits }: Line| {
+        let colon = if words.is_empty() { "" } else { ": " };
+        let words = match &words[..] {
+            [copy, sizes @ ..] if copy.starts_with("a copy") && !sizes.is_empty() => {
+                format!("{copy} with {}", list(sizes))
             }
-            None => all.push((vec![subject.to_owned()], change)),
+            all => list(all),
+        };
+        let marked = [&lead, &list(&subjects), colon, &words].concat();
+        // With an idempotency key, a retry settles a write that has timed out.
+        let is_unkeyed = |step: &Step| wiring::is_write(step) && !step.options.is_once;
+        let has_write = |edit: &Edit| match edit {
+            Edit::Option(step, ..) => step
+                .spot(after)
+                .is_some_and(|it| wiring::leads_to(after, it.step(after), &is_unkeyed)),
+            _ => false,
+        };
+        let trade_off = match sources[source].trade_off {
+            super::TIMED_OUT if !edits.iter().any(has_write) => "",
+            own => own,
+        };
+        Change {
+            edit: plain(&marked),
+            marked,
+            settings,
+            caveats,
+            trade_off,
+            edits,
+            ..sources[source].clone()
         }
-    }
-    all.into_iter().map(|(_, change)| change).collect()
+    };
+    lines.into_iter().map(change).collect()
 }

@@ -125,6 +125,9 @@ impl Problem<'_> {
         breadth: Breadth<'_>,
     ) -> Result<Repair, Failure> {
         let start = Chain::union(self.design, given, self.baseline);
+        // Where chains have several edits, those of one can do the work of another's.
+        let needed =
+            if given.iter().all(|it| it.changes.len() == 1) { start.changes.len() } else { 0 };
         let (first_harm, refuted) = (&RefCell::new(None), &RefCell::new(Vec::new()));
         let test = |chain: Chain, is_whole: bool| -> Task<'_, Result<Repair, Rejection>> {
             Box::pin(async move {
@@ -144,7 +147,8 @@ impl Problem<'_> {
         };
         // The search begins again after a chain has failed the whole test. It then knows the trials of its first steps.
         loop {
-            let found = self.search_from(start.clone(), chains, &|chain| test(chain, false)).await;
+            let found =
+                self.search_from(start.clone(), needed, chains, &|chain| test(chain, false)).await;
             let chain = match found {
                 Ok(repair) => repair.chain,
                 Err(failure) => return Err(Failure { withheld: first_harm.take(), ..failure }),
@@ -253,6 +257,7 @@ impl Problem<'_> {
                 before: self.baseline,
                 after: &baseline,
                 rise: RISE,
+                stops_early: true,
             };
             let has_shown_it = |experiment: &Experiment| {
                 own.iter().any(|symptom| symptom.experiment.words == experiment.words)

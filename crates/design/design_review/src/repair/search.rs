@@ -70,6 +70,7 @@ pub struct Failure {
 pub struct Chain {
     edits: Vec<(&'static Remedy, Rc<Symptom>)>,
     pub design: Design,
+    /// One for each remedy, without words.
     pub changes: Vec<Change>,
 }
 
@@ -97,11 +98,6 @@ impl Chain {
     ) -> Option<Chain> {
         let (design, change) = remedy.apply(&self.design, symptom, baseline)?;
         let (mut edits, mut changes) = (self.edits.clone(), self.changes.clone());
-        // A second size of one thing replaces the first.
-        changes.retain(|earlier| {
-            earlier.pattern != change.pattern
-                || earlier.edit.split(':').next() != change.edit.split(':').next()
-        });
         changes.push(change);
         edits.push((remedy, symptom.clone()));
         Some(Chain { edits, design, changes })
@@ -137,13 +133,14 @@ fn is_progress(before: &Symptom, after: &Symptom) -> bool {
 impl Problem<'_> {
     /// The smallest chain found that passes a test, among at most so many.
     pub async fn search<T>(self, chains: usize, test: &Test<'_, T>) -> Result<T, Failure> {
-        self.search_from(Chain::new(self.design), chains, test).await
+        self.search_from(Chain::new(self.design), 0, chains, test).await
     }
 
-    /// The same among the chains that begin with `start`.
+    /// The same among the chains that begin with `start`. Its first edits are `needed`, and never dropped.
     pub(super) async fn search_from<T>(
         self,
         start: Chain,
+        needed: usize,
         chains: usize,
         test: &Test<'_, T>,
     ) -> Result<T, Failure> {
@@ -165,7 +162,7 @@ impl Problem<'_> {
             }
             tried.push(chain.design.clone());
             let rejection = match test(chain.clone()).await {
-                Ok(repair) => return Ok(self.shorten(chain, given, repair, test).await),
+                Ok(repair) => return Ok(self.shorten(chain, needed, repair, test).await),
                 Err(rejection) => rejection,
             };
             if let (Some(next), Some((_, last))) = (&rejection.symptom, chain.edits.last())
@@ -198,11 +195,11 @@ impl Problem<'_> {
     async fn shorten<T>(
         self,
         mut chain: Chain,
-        given: usize,
+        needed: usize,
         mut repair: T,
         test: &Test<'_, T>,
     ) -> T {
-        for left_out in (given..chain.edits.len() - 1).rev() {
+        for left_out in (needed..chain.edits.len() - 1).rev() {
             let mut others = chain.edits.iter().enumerate().filter(|(nth, _)| *nth != left_out);
             let shorter = others
                 .try_fold(Chain::new(self.design), |chain, (_, (remedy, symptom))| {

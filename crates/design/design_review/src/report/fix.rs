@@ -1,6 +1,7 @@
 //! The fix of a finding, with its effect and its price.
 
 use super::Playback;
+use crate::fixes::Edit;
 use crate::marks::code;
 use kernel::decimal::plain;
 use number_words::percentage;
@@ -26,7 +27,10 @@ impl Fixing {
 pub struct Fix {
     /// The usual names of its patterns: “timeout and circuit breaker”.
     pub name: String,
+    /// All its edits.
     pub changes: Vec<Change>,
+    /// What it shares with the fixes of earlier findings. That is known once the review is done.
+    pub overlap: Option<Overlap>,
     /// The user's file with the changes, and with its own comments, faults and goals.
     pub design: String,
     /// The finding's `failing` with the changes. It meets the goal.
@@ -48,6 +52,14 @@ pub struct Fix {
     pub reveals: Vec<String>,
     /// Of a group: the keys of the members that it does not end.
     pub leaves: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Overlap {
+    /// “fix 2 and the idempotency key of fix 3”.
+    pub needs: String,
+    /// The edits that come on top of those.
+    pub rest: Vec<Change>,
 }
 
 /// The share of a flow that fails in a short stall, without and with a fix.
@@ -77,6 +89,11 @@ impl Fix {
         self.changes.iter().any(|change| change.pattern == pattern)
     }
 
+    /// The edits that a reader has not met in an earlier finding.
+    pub fn own_changes(&self) -> &[Change] {
+        self.overlap.as_ref().map_or(&self.changes, |overlap| &overlap.rest)
+    }
+
     /// “0.1 %”, unless that rounds to none.
     pub fn added_errors(&self) -> Option<String> {
         let percent = (self.errors * 1e4).round() / 1e2;
@@ -99,31 +116,39 @@ pub struct Withheld {
 }
 
 impl Withheld {
-    /// A marked sentence. The offered fix may have the same edits, with others that make them safe.
-    pub fn words(&self, is_made_safe: bool) -> String {
-        let Withheld { name, measure, when, before, after, .. } = self;
+    /// The offered fix may have the same edits, with others that make them safe.
+    fn clause(&self, is_made_safe: bool) -> String {
+        let Withheld { name, measure, before, after, .. } = self;
         let alone = if is_made_safe { " alone" } else { "" };
         match self.is_counted {
-            true => {
-                format!(
-                    "Withheld as unsafe: {name}{alone}, which adds {measure} {before} → {after} {when}."
-                )
-            }
-            false => format!(
-                "Withheld as unsafe: {name}{alone}, with which model checking finds {measure}."
-            ),
+            true => format!("{name}{alone}, which adds {measure} {before} → {after}"),
+            false => format!("{name}{alone}, with which model checking finds {measure}"),
         }
+    }
+
+    pub fn line(&self, is_made_safe: bool) -> String {
+        super::capital(&self.clause(is_made_safe)) + "."
+    }
+
+    /// A marked sentence that also names the fault.
+    pub fn words(&self, is_made_safe: bool) -> String {
+        let when = if self.is_counted { [" ", &self.when].concat() } else { String::new() };
+        format!("Withheld as unsafe: {}{when}.", self.clause(is_made_safe))
     }
 }
 
-/// One edit of a fix.
-#[derive(Clone, Debug, PartialEq)]
+/// One line of a fix.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Change {
     /// “db: 1 replica”.
     pub edit: String,
     pub marked: String,
     /// The real settings that make it, with code between backticks. They hold no text of the user.
     pub settings: Vec<String>,
+    /// Where the model is kinder to it than the product, in marked clauses.
+    pub caveats: Vec<&'static str>,
+    /// The edits of the design that it stands for.
+    pub edits: Vec<Edit>,
     pub pattern: &'static str,
     /// The slug of the lab that teaches it.
     pub lab: &'static str,
@@ -134,7 +159,9 @@ pub struct Change {
 impl Change {
     /// Its edit, and then its settings.
     pub fn words(&self) -> String {
-        let colon = if self.settings.is_empty() { "" } else { ": " };
-        [&self.edit, colon, &self.settings.join("; ")].concat()
+        match self.settings.is_empty() {
+            true => format!("{}: no setting known", self.edit),
+            false => format!("{}: {}", self.edit, self.settings.join("; ")),
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! The short form of a finding, which the terminal, Markdown and the board all show. Its texts are marked.
 
-use super::{Finding, Fix, Fixing};
+use super::{Finding, Fix, Fixing, Withheld};
 use crate::marks::{code, distinct};
 use number_words::{count, duration};
 
@@ -27,14 +27,16 @@ pub struct Section {
     pub text: String,
     /// Each with the lines below it.
     pub items: Vec<(String, Vec<String>)>,
+    /// What follows the text and the items on a line of its own. It may be empty.
+    pub note: String,
 }
 
 impl Section {
     pub const WHAT: &str = "What happens";
     pub const FIX: &str = "Fix";
 
-    fn of(label: &'static str, text: String) -> Section {
-        Section { label, text, items: Vec::new() }
+    pub fn of(label: &'static str, text: String) -> Section {
+        Section { label, text, items: Vec::new(), note: String::new() }
     }
 }
 
@@ -48,7 +50,7 @@ impl Finding {
         format!("{}Id: {}.", line.unwrap_or_default(), code(&self.key))
     }
 
-    /// What happens, why, the fix, the proof and the price. Without a fix there is no price.
+    /// What happens, why, the fix, the proof, the price, and a fix that is withheld. Without a fix there is no price.
     pub fn sections(&self, file: &str) -> Vec<Section> {
         let mut what = Section::of(Section::WHAT, self.account.what.clone());
         for member in &self.members {
@@ -56,51 +58,46 @@ impl Finding {
                 .push((format!("{} {}", member.account.what, member.place(file)), Vec::new()));
         }
         let mut all = vec![what, Section::of("Why", self.account.cause.clone())];
-        let withheld = self.withheld(false);
-        let mut fix = Section::of(
-            Section::FIX,
-            match &self.fix {
-                Fixing::Found(fix) if fix.changes.iter().all(|it| it.edit.contains(it.pattern)) => {
-                    String::new()
-                }
-                Fixing::Found(fix) => capital(&fix.name) + ".",
-                Fixing::NotFound(_) if !withheld.is_empty() => {
-                    "None found that is safe for data.".to_owned()
-                }
-                Fixing::NotFound(words) | Fixing::Elsewhere(words) => words.clone(),
-                Fixing::Searching => "The search for a fix is not finished.".to_owned(),
-                Fixing::NotAsked => String::new(),
-            },
-        );
-        let found = self.fix.found();
-        for change in found.iter().flat_map(|fix| &fix.changes) {
-            let is_new = |text: &&String| fix.items.iter().all(|(_, own)| !own.contains(text));
-            let settings = change.settings.iter().filter(is_new).cloned().collect();
-            fix.items.push((change.marked.clone(), settings));
-        }
-        let left = found.iter().flat_map(|fix| &fix.leaves);
-        let left = left.map(|key| format!("It does not end {}.", code(key)));
-        fix.items.extend(left.chain(withheld).map(|words| (words, Vec::new())));
-        all.extend((self.fix != Fixing::NotAsked).then_some(fix));
-        all.push(Section::of("Proof", self.proof()));
+        let (found, withheld) = (self.fix.found(), self.first_withheld());
+        all.push(match &self.fix {
+            Fixing::Found(fix) => steps(fix),
+            Fixing::NotFound(_) if withheld.is_some() => {
+                Section::of(Section::FIX, "None found that is safe for data.".to_owned())
+            }
+            Fixing::NotFound(words) | Fixing::Elsewhere(words) => {
+                Section::of(Section::FIX, words.clone())
+            }
+            Fixing::Searching => {
+                Section::of(Section::FIX, "The search for a fix is not finished.".to_owned())
+            }
+            Fixing::NotAsked => Section::of(Section::FIX, String::new()),
+        });
+        let caveats = found.iter().flat_map(|fix| fix.own_changes()).flat_map(|it| &it.caveats);
+        let note = match distinct(&mut caveats.map(|clause| (*clause).to_owned())).join(", and ") {
+            clauses if clauses.is_empty() => clauses,
+            clauses => format!("Unlike the model, {clauses}."),
+        };
+        all.push(Section { note, ..Section::of("Proof", self.proof()) });
         all.extend(found.map(|fix| Section::of("Price", price(fix))));
+        all.extend(withheld.map(|words| Section::of("Withheld", words)));
         all.retain(|section| !section.text.is_empty() || !section.items.is_empty());
         all
     }
 
-    /// The fixes that would harm data. Beside an offered fix, a mere counterexample is folded.
-    fn withheld(&self, is_folded: bool) -> Vec<String> {
-        let own = self.each().iter().filter_map(|finding| {
+    /// The fixes that would harm data, each with whether the offered fix has the same edits, and whether it is worth a
+    /// line. Beside an offered fix, a mere counterexample is not.
+    fn withheld(&self) -> impl Iterator<Item = (&Withheld, bool, bool)> {
+        self.each().iter().filter_map(|finding| {
             let (withheld, offered) = (finding.withheld.as_ref()?, finding.fix.found());
             let has = |pattern| offered.is_some_and(|fix| fix.has(pattern));
-            let is_safe = withheld.changes.iter().all(|change| has(change.pattern));
-            (is_folded == (offered.is_some() && !withheld.is_counted))
-                .then_some((withheld, is_safe))
-        });
-        let mut all = Vec::from_iter(own);
-        // One figure is enough to warn of a fix that several members would get.
-        all.dedup_by_key(|(withheld, is_safe)| (withheld.name.clone(), withheld.measure, *is_safe));
-        all.iter().map(|(withheld, is_safe)| withheld.words(*is_safe)).collect()
+            let is_made_safe = withheld.changes.iter().all(|change| has(change.pattern));
+            Some((withheld, is_made_safe, offered.is_none() || withheld.is_counted))
+        })
+    }
+
+    fn first_withheld(&self) -> Option<String> {
+        let (withheld, is_made_safe, _) = self.withheld().find(|(.., is_shown)| *is_shown)?;
+        Some(withheld.line(is_made_safe))
     }
 
     /// The rerun of the diagnosis changes the design in a way that nothing has checked. So it is the last resort.
@@ -121,11 +118,11 @@ impl Finding {
     /// The further figures, for a fold or a flag.
     pub fn details(&self) -> Vec<String> {
         let mut all = self.account.details.clone();
-        all.extend(self.withheld(true));
+        all.extend(distinct(&mut self.withheld().map(|(it, is_safe, _)| it.words(is_safe))));
         if let Some(fix) = self.fix.found() {
             all.extend(fix.stall.as_ref().map(|errors| errors.words()));
         } else if let Fixing::NotFound(words) = &self.fix
-            && !self.withheld(false).is_empty()
+            && self.first_withheld().is_some()
         {
             all.push(words.clone());
         }
@@ -139,10 +136,41 @@ pub fn capital(text: &str) -> String {
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }
 
+/// The edits of a fix, each with its real settings.
+fn steps(fix: &Fix) -> Section {
+    let changes = fix.own_changes();
+    let name =
+        match changes.iter().all(|it| changes.iter().any(|line| line.edit.contains(it.pattern))) {
+            true => String::new(),
+            false => capital(&crate::wording::patterns(changes)) + ".",
+        };
+    let text = match &fix.overlap {
+        Some(overlap) if changes.is_empty() => {
+            format!("{} ends this too.", capital(&overlap.needs))
+        }
+        Some(overlap) => format!("{}, and then:", capital(&overlap.needs)),
+        None => name,
+    };
+    let unknown = match changes.iter().filter(|change| change.settings.is_empty()).count() {
+        0 => "",
+        all if all == changes.len() => "No setting known.",
+        1 => "Other edit: no setting known.",
+        _ => "Other edits: no setting known.",
+    };
+    let left = fix.leaves.iter().map(|key| format!(" It does not end {}.", code(key)));
+    Section {
+        label: Section::FIX,
+        text,
+        items: changes.iter().map(|it| (it.marked.clone(), it.settings.clone())).collect(),
+        note: (unknown.to_owned() + &String::from_iter(left)).trim_start().to_owned(),
+    }
+}
+
 fn price(fix: &Fix) -> String {
     let dollars = count(fix.cost.unsigned_abs());
+    let in_all = if fix.overlap.is_some() { " in all" } else { "" };
     let figures = [
-        (fix.cost > 0).then(|| format!("${dollars} a month.")),
+        (fix.cost > 0).then(|| format!("${dollars} a month{in_all}.")),
         (fix.cost < 0).then(|| format!("It saves ${dollars} a month.")),
         (fix.p99 > 0.0).then(|| format!("p99 latency rises by {}.", duration(fix.p99 / 1e3))),
         fix.added_errors().map(|share| format!("Without a fault, {share} more requests fail.")),
@@ -152,9 +180,16 @@ fn price(fix: &Fix) -> String {
             format!("While {part} stalls, {flow} fails {how}.")
         }),
     ];
-    let trade_offs = fix.changes.iter().map(|change| change.trade_off.to_owned());
+    // The sentence on a stall says which slow calls fail.
+    let is_told = |text: &&str| *text == crate::fixes::SLOW_CALLS_FAIL && fix.stall.is_some();
+    let trade_offs = fix.own_changes().iter().map(|it| it.trade_off).filter(|it| !is_told(it));
+    let trade_offs = trade_offs.map(str::to_owned);
     let reveals = fix.reveals.iter().map(|what| format!("It reveals another weakness. {what}"));
     let mut all = distinct(&mut figures.into_iter().flatten().chain(trade_offs).chain(reveals));
     all.retain(|sentence| !sentence.is_empty());
-    if all.is_empty() { "None in the model.".to_owned() } else { all.join(" ") }
+    match &fix.overlap {
+        Some(_) if all.is_empty() => "Nothing further.".to_owned(),
+        None if all.is_empty() => "None in the model.".to_owned(),
+        _ => all.join(" "),
+    }
 }

@@ -5,7 +5,7 @@ mod fix;
 mod form;
 
 pub use capacity::{Bottleneck, Capacity, Resource};
-pub use fix::{Change, Fix, Fixing, StallErrors, Withheld};
+pub use fix::{Change, Fix, Fixing, Overlap, StallErrors, Withheld};
 pub(crate) use form::capital;
 pub use form::{Account, Section};
 
@@ -164,7 +164,7 @@ impl Report {
         self.findings.iter().flat_map(Finding::each)
     }
 
-    /// “Survived 14 of 17 experiments”.
+    /// “Survived 12 of 17 experiments, and recovered from 2”.
     pub fn survival(&self) -> String {
         let tried = things(self.tried as u64, "experiment", "experiments");
         let missing =
@@ -172,16 +172,34 @@ impl Report {
                 0 => String::new(),
                 some => format!(", {some} with a missed SLO"),
             };
-        format!("Survived {} of {tried}{missing}", self.survived.len())
+        let with = |ending| self.survived.iter().filter(|row| row.ending == ending).count();
+        let recovered = match with(Ending::Recovered) {
+            0 => String::new(),
+            some => format!(", and recovered from {some}"),
+        };
+        let missing = if recovered.is_empty() { missing } else { missing.replace(',', ";") };
+        format!("Survived {} of {tried}{recovered}{missing}", with(Ending::Survived))
     }
 }
 
+/// How a design has come through an experiment without a finding.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ending {
+    Survived,
+    /// Most requests failed during the fault, and none after it.
+    Recovered,
+    /// Most requests failed, and the run ended with the fault or before it.
+    Degraded,
+}
+
+/// An experiment without a finding.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Survived {
     /// “The primary of db dies for 17 s”.
     pub experiment: String,
     /// What it has cost: failed requests, latency, lag and dead letters. It may be empty.
     pub figure: String,
+    pub ending: Ending,
     /// The labels of the design’s own SLOs that its run misses.
     pub missed: Vec<String>,
 }
@@ -200,11 +218,18 @@ impl Survived {
         }
     }
 
+    /// Its figure, with what that means if most requests have failed.
+    pub fn toll(&self) -> String {
+        match self.ending {
+            Ending::Survived => self.figure.clone(),
+            Ending::Recovered => format!("recovered after an outage: {}", self.figure),
+            Ending::Degraded => format!("most requests failed: {}", self.figure),
+        }
+    }
+
     fn result(&self) -> String {
-        Vec::from_iter(
-            [self.figure.clone(), self.misses()].into_iter().filter(|words| !words.is_empty()),
-        )
-        .join("; ")
+        Vec::from_iter([self.toll(), self.misses()].into_iter().filter(|words| !words.is_empty()))
+            .join("; ")
     }
 
     /// Its row in a table.

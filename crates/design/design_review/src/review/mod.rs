@@ -252,6 +252,7 @@ impl Shared {
             }));
         }
         join(repairs).await;
+        self.progress.borrow_mut().find_overlaps();
     }
 
     async fn survey(&self, subject: &Rc<Subject>, own_load: Outcome, earlier: Option<&Progress>) {
@@ -371,7 +372,8 @@ impl Shared {
         problem: Problem<'_>,
         repair: &Repair,
     ) -> Fix {
-        let mut fix = wording::fix(problem, repair, &self.text, subject.premise.as_ref());
+        let mut fix =
+            wording::fix(problem, repair, &self.text, &self.design, subject.premise.as_ref());
         // An overloaded design fails anyway, and was not tried under faults.
         if problem.symptom.cause != Cause::Overload {
             let is_tried = |stall: &Experiment| {

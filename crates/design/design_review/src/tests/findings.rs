@@ -283,7 +283,7 @@ fn a_fix_that_shortens_one_of_its_timeouts_still_names_the_other() {
     let fix = finding.fix.found().unwrap();
     assert_eq!(
         Vec::from_iter(fix.changes.iter().map(|change| &change.edit)),
-        ["Calls to cache: a timeout of 100 ms", "Calls to db: timeouts of 100 ms to 500 ms"]
+        ["write new item to db: a timeout of 500 ms", "Calls to cache: a timeout of 100 ms"]
     );
     assert!(fix.design.contains("timeout 100ms") && fix.design.contains("timeout 500ms"));
 }

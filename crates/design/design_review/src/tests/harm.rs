@@ -51,8 +51,8 @@ fn two_writes(first: &str) -> String {
 }
 
 fn withheld_line(finding: &Finding) -> String {
-    let fix = finding.sections("").into_iter().find(|section| section.label == "Fix").unwrap();
-    fix.items.last().unwrap().0.clone()
+    let last = finding.sections("").pop().unwrap();
+    format!("{}: {}", last.label, last.text)
 }
 
 #[test]
@@ -61,10 +61,7 @@ fn a_timeout_between_two_writes_brings_their_compensation() {
     let report = review(&text, Scope::FindingsAndFixes).unwrap();
     finding(&report, "partial main");
     let cascade = finding(&report, "cascade psp");
-    assert!(
-        withheld_line(&cascade)
-            .starts_with("Withheld as unsafe: timeout alone, which adds partial")
-    );
+    assert!(withheld_line(&cascade).starts_with("Withheld: Timeout alone, which adds partial"));
     let fix = cascade.fix.found().unwrap();
     assert_eq!(fix.name, "timeout and compensation");
     assert!(cases(&fix.fixed, "partial") <= cases(&cascade.failing, "partial"));
@@ -77,7 +74,7 @@ fn a_fix_that_nothing_makes_safe_is_withheld_and_not_applied() {
     let fixed = fix_all(&text, |_| None, None, &mut |_, _| false).unwrap();
     assert_eq!(fixed.text, text);
     let cascade = finding(&fixed.report, "cascade psp");
-    assert!(withheld_line(&cascade).starts_with("Withheld as unsafe: timeout, which adds partial"));
+    assert!(withheld_line(&cascade).starts_with("Withheld: Timeout, which adds partial"));
     assert!(cascade.account.rerun.is_some() && !cascade.why().contains("With a"));
 }
 

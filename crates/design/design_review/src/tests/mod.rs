@@ -10,6 +10,7 @@ mod generator;
 mod harm;
 mod harness;
 mod outages;
+mod printed;
 mod pull_requests;
 mod reality;
 mod remedies;

@@ -1,6 +1,7 @@
 //! Each row of the table of fixes ends a symptom by itself.
 
 use super::harness::{Subject, block_on, facts, small};
+use super::printed::printed_lines;
 use crate::baseline::SEED;
 use crate::fixes::{Remedy, TABLE};
 use crate::survey;
@@ -107,10 +108,8 @@ fn ends_a_symptom(remedy: &Remedy, text: &str) -> Result<(), String> {
         .ok_or_else(|| format!("fits none of {:?}", before.labels()))?;
     let (edited, change) = remedy.apply(&before.design, &symptom, &before.baseline).unwrap();
     assert_eq!(facts(&edited), facts(&before.design));
-    assert!(
-        change.edit.split_once(": ").is_some_and(|(subject, _)| !subject.is_empty()),
-        "{change:?}"
-    );
+    let printed = printed_lines(&[change], &before.design, &edited).join("; ");
+    println!("{}: {printed}", remedy.pattern);
     let Subject { trials, baseline, own_load, .. } = &Subject::new(&edited.write());
     let outcome = match symptom.violation().is_some_and(|violation| violation.witness.is_some()) {
         true => block_on(trials, survey::model_checking(trials, baseline).unwrap()),
@@ -124,7 +123,7 @@ fn ends_a_symptom(remedy: &Remedy, text: &str) -> Result<(), String> {
     };
     match own_load.overload().or(outcome.symptoms.iter().find(|left| left.id() == symptom.id())) {
         Some(left) => {
-            Err(format!("“{}” leaves {} in “{}”", change.edit, left.id(), left.experiment.label()))
+            Err(format!("“{printed}” leaves {} in “{}”", left.id(), left.experiment.label()))
         }
         None => Ok(()),
     }

@@ -3,7 +3,8 @@
 use super::findings::{is_volatile, marked_title, saturation, shared_transaction};
 use crate::marks::{code, distinct, quotes_as_code};
 use crate::report::{Account, Resource, Weakness, capital};
-use crate::symptom::{Cause, Symptom};
+use crate::symptom::{Cause, Harmed, Symptom};
+use crate::wiring;
 use design::{Design, Effect, Kind};
 
 /// The symptoms of one cause, the clearest first.
@@ -13,7 +14,7 @@ pub fn account(design: &Design, symptoms: &[&Symptom]) -> Account {
     Account {
         title: marked_title(design, symptom),
         what: what(design, symptom),
-        cause: quotes_as_code(&cause(design, symptom)),
+        cause: with_subject(design, symptom, quotes_as_code(&cause(design, symptom))),
         figure: format!("{}: {} as designed.", figure.label, figure.value),
         rerun: symptom.explanation.rerun.as_deref().map(quotes_as_code),
         details: details(symptoms),
@@ -86,6 +87,9 @@ fn cause(design: &Design, symptom: &Symptom) -> String {
             };
         }
         _ if symptom.exhausts(design, holder) => "threads",
+        _ if symptom.is_confirmed && harms_only_callers(design, symptom) => {
+            return format!("{found} The flow could do without {part}, but still waits for it.");
+        }
         _ if symptom.is_confirmed => {
             return format!("{found} Other flows queue behind these calls.");
         }
@@ -94,6 +98,26 @@ fn cause(design: &Design, symptom: &Symptom) -> String {
     match symptom.is_confirmed {
         true => format!("{found} These calls hold all its {held}."),
         false => format!("Calls that wait for {part} hold all {held} of {}.", code(holder)),
+    }
+}
+
+fn harms_only_callers(design: &Design, symptom: &Symptom) -> bool {
+    let Harmed::Flows(flows) = &symptom.harmed else { return false };
+    let mut flows = flows.iter().map(|flow| &design.flows[*flow]);
+    flows.all(|flow| {
+        wiring::uses(design, flow, &symptom.part) && symptom.experiment.spares(design, flow)
+    })
+}
+
+/// The id names the busiest service without a timeout, and a rerun may have confirmed another one.
+fn with_subject(design: &Design, symptom: &Symptom, cause: String) -> String {
+    let (subject, mut untimed) =
+        (code(&symptom.subject), wiring::untimed(design, &symptom.part).into_iter());
+    let is_untimed = symptom.cause == Cause::NoTimeout
+        && untimed.any(|spot| wiring::service(design, spot) == symptom.subject);
+    match is_untimed && !cause.contains(&subject) {
+        true => format!("{cause} {subject} has no timeout for it either."),
+        false => cause,
     }
 }
 

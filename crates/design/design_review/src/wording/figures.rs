@@ -88,13 +88,20 @@ pub fn withheld((changes, harm): &(Vec<Change>, AddedHarm)) -> Withheld {
     }
 }
 
-/// A repair as a report has it. `text` is the user's file, and `premise` the fix on which the finding's runs rest.
-pub fn fix(problem: Problem<'_>, repair: &Repair, text: &str, premise: Option<&Fix>) -> Fix {
+/// A repair as a report has it. `text` is the user's file, `given` its design, and `premise` the fix on which the finding's runs rest.
+pub fn fix(
+    problem: Problem<'_>,
+    repair: &Repair,
+    text: &str,
+    given: &Design,
+    premise: Option<&Fix>,
+) -> Fix {
     let (symptom, system) = (problem.symptom, &repair.baseline.design);
     let [before, after] =
         [&symptom.run, &repair.run].map(|run| symptom.figure(problem.design, run));
     let earlier = premise.iter().flat_map(|fix| &fix.changes);
-    let changes = earlier.cloned().chain(repair.chain.summary(problem.design)).collect();
+    let sources = Vec::from_iter(earlier.chain(&repair.chain.changes).cloned());
+    let changes = crate::fixes::summarised(&sources, given, &repair.chain.design);
     let causes = survey::by_cause(&mut repair.outcomes.iter());
     let is_new = |cause: &&Vec<&Symptom>| {
         symptom.kind != Weakness::Overload
@@ -103,6 +110,7 @@ pub fn fix(problem: Problem<'_>, repair: &Repair, text: &str, premise: Option<&F
     Fix {
         name: patterns(&repair.chain.changes),
         changes,
+        overlap: None,
         design: repair.chain.design.rewrite(text),
         fixed: symptom.file(system).text(),
         playback: playback(problem.design, symptom, &repair.run),

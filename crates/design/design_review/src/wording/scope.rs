@@ -2,10 +2,12 @@
 
 use crate::baseline::Baseline;
 use crate::capacity::two_digits;
-use crate::experiments::{Demand, can_scale_in, has_unmodelled_breaker, is_light, is_small};
-use crate::report::{Resource, Survived};
+use crate::experiments::{
+    Demand, Experiment, can_scale_in, has_unmodelled_breaker, is_light, is_small,
+};
+use crate::report::{Ending, Resource, Survived};
 use crate::survey::Outcome;
-use crate::trial::Observation;
+use crate::trial::{Counts, Observation};
 use crate::wiring;
 use design::{Design, Kind, Reach, Setting};
 use design_sim::goals::{self, Goal};
@@ -33,6 +35,7 @@ pub fn survived(baseline: &Baseline, outcome: &Outcome) -> Option<Survived> {
         return Some(Survived {
             experiment: "Model checking".to_owned(),
             figure: figure.to_owned(),
+            ending: Ending::Survived,
             missed: Vec::new(),
         });
     };
@@ -81,7 +84,26 @@ pub fn survived(baseline: &Baseline, outcome: &Outcome) -> Option<Survived> {
     } else {
         experiment.label()
     };
-    Some(Survived { experiment: label, figure, missed })
+    Some(Survived { experiment: label, figure, ending: ending(baseline, experiment, run), missed })
+}
+
+fn ending(baseline: &Baseline, experiment: &Experiment, run: &Observation) -> Ending {
+    // A request can fail long after it was sent. So those of the fault are all but the ones of the other seconds.
+    let during = run.length().min(experiment.end()).saturating_sub(experiment.begin());
+    let rate: f64 = experiment.on(&baseline.design).flows.iter().map(|flow| flow.rate).sum();
+    let counts = || run.totals.iter().map(|(counts, _)| counts.errors());
+    let sent = counts().map(Counts::ended).sum::<f64>() - rate * f64::from(run.length() - during);
+    let failed: f64 = counts().map(|counts| f64::from(counts.failed)).sum();
+    match experiment.lasts > 0 && failed > 0.5 * sent.max(rate * f64::from(during)) {
+        false => Ending::Survived,
+        // Such a run stops early once a failover has ended the outage.
+        true if run.length() > experiment.end()
+            || run.is_stopped && !experiment.is_long_surge() =>
+        {
+            Ending::Recovered
+        }
+        true => Ending::Degraded,
+    }
 }
 
 /// An experiment that has passed the simulator's limits before it showed an outage, with the reason.

@@ -2,7 +2,7 @@
 
 use crate::listing::{Listing, Phase};
 use design::Design;
-use design_review::{CAVEAT, Finding, Fix, Fixing, Survived, marks};
+use design_review::{CAVEAT, Ending, Finding, Fix, Fixing, Survived, marks};
 use whiteboard_editor::manual::{EXPERIMENTS, FINDINGS, Section};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -45,7 +45,7 @@ pub fn scope(listing: &Listing, accepted: Tag) -> Tag {
         let result = match survived.missed.is_empty() {
             true => tag!(td).text(unbroken(&result)),
             false => tag!(td)
-                .text(unbroken(&survived.figure))
+                .text(unbroken(&survived.toll()))
                 .child(tag!(b).text(unbroken(&survived.misses()))),
         };
         tag!(tr).child(tag!(th, scope: "row").text(unbroken(&experiment))).child(result)
@@ -53,7 +53,10 @@ pub fn scope(listing: &Listing, accepted: Tag) -> Tag {
     let heads = tag!(tr).children(Survived::COLUMNS.map(|head| tag!(th, scope: "col").text(head)));
     let is_green = report.is_done
         && report.unfinished.is_empty()
-        && report.survived.iter().all(|row| row.missed.is_empty());
+        && report
+            .survived
+            .iter()
+            .all(|row| row.missed.is_empty() && row.ending == Ending::Survived);
     let survived = tag!(details, class: if is_green { "review-survived" } else { "" }, hidden: report.survived.is_empty())
 .child(tag!(summary).text(report.survival() + so_far))
 .child(tag!(table).child(tag!(thead).child(heads)).child(tag!(tbody).children(rows)));
@@ -96,15 +99,17 @@ fn marked(element: Tag, text: &str) -> Tag {
     })
 }
 
-fn section(design_review::Section { label, text, items }: &design_review::Section) -> Tag {
+fn section(design_review::Section { label, text, items, note }: &design_review::Section) -> Tag {
     let items = items.iter().map(|(item, settings)| {
         let settings = settings.iter().map(|it| marked(tag!(p, class: "review-setting"), it));
         marked(tag!(li), item).children(settings)
     });
     let list = Some(tag!(ul).children(items.clone())).filter(|_| items.len() > 0);
-    tag!(div, "data-part": *label)
-        .child(tag!(dt).text(*label))
-        .child(marked(tag!(dd), text).maybe(list))
+    tag!(div, "data-part": *label).child(tag!(dt).text(*label)).child(
+        marked(tag!(dd), text)
+            .maybe(list)
+            .maybe((!note.is_empty()).then(|| marked(tag!(p, class: "review-note"), note))),
+    )
 }
 
 pub struct Rows<'a> {
@@ -158,9 +163,8 @@ impl Rows<'_> {
             _ => None,
         };
         if let Some(words) = waiting {
-            let label = design_review::Section::FIX;
             fixing =
-                vec![design_review::Section { label, text: words.to_owned(), items: Vec::new() }];
+                vec![design_review::Section::of(design_review::Section::FIX, words.to_owned())];
         }
         let parts =
             |sections: &[_]| tag!(dl, class: "review-parts").children(sections.iter().map(section));

@@ -1,26 +1,49 @@
 use super::*;
+use crate::fixes::summarised;
+use crate::report::Change;
 
 const PASSED: &str = include_str!("../../../../../../tests/reality/passed.tsv");
 
-/// The settings for an edit of a service that reads from `other`.
-fn printed(service: &str, other: &str, old: &str, new: &str) -> Vec<String> {
-    let step = match other {
-        _ if other.contains("queue") || other.contains("sqs") => "send worker.run via other",
-        _ => "read item from other",
+fn lines(text: &str, edits: &[(&str, &str)]) -> Vec<Change> {
+    let edited = edits.iter().fold(text.to_owned(), |text, (old, new)| {
+        assert!(text.contains(old), "{text}");
+        text.replace(old, new)
+    });
+    let read = |text: &str| {
+        Design::read(text).unwrap_or_else(|why| {
+            panic!(
+                "{why}
+{text}"
+            )
+        })
     };
-    let text = format!(
+    summarised(&[Change::default()], &read(text), &read(&edited))
+}
+
+/// A service that reads from `other`, or sends jobs through it to a worker.
+fn design(service: &str, other: &str, worker: &str) -> String {
+    let step = match ["queue", "sqs", "kafka", "rabbitmq"].iter().any(|it| other.contains(it)) {
+        true => "send worker.run via other",
+        false => "read item from other",
+    };
+    format!(
         "format = 1
 components.api = {{ kind = 'service', {service} }}
-components.worker.kind = 'service'
+components.worker = {{ kind = 'service', {worker} }}
 components.other = {{ {other} }}
 data.item.keys = 100
 endpoints.api.run = ['{step}']
 endpoints.worker.run = ['work 1ms']
 flows.run = {{ to = 'api.run', rate = 5 }}"
-    );
-    assert!(text.contains(old), "{text}");
-    let read = |text: &str| Design::read(text).unwrap_or_else(|why| panic!("{why}\n{text}"));
-    changed(&read(&text), &read(&text.replace(old, new)))
+    )
+}
+
+fn settings(text: &str, old: &str, new: &str) -> Vec<String> {
+    lines(text, &[(old, new)]).into_iter().flat_map(|line| line.settings).collect()
+}
+
+fn printed(service: &str, other: &str, old: &str, new: &str) -> Vec<String> {
+    settings(&design(service, other, "cores = 2"), old, new)
 }
 
 #[test]
@@ -46,7 +69,7 @@ fn each_row_has_known_keys_and_placeholders() {
             let stacks = Stack::ALL.iter().map(|it| it.name());
             let products = Product::ALL.iter().map(|it| it.name());
             assert!(stacks.chain(products).chain(["haproxy"]).any(|it| it == of), "{of}");
-            let others = ["quorum", "probe", "breaker", "broker-timeout"];
+            let others = ["quorum", "probe", "breaker", "broker-timeout", "ack-without-redis"];
             let mut known = Setting::ALL.iter().map(|it| it.name()).chain(others);
             assert!(known.any(|it| it == setting), "{setting}");
 
@@ -65,7 +88,7 @@ fn threads_and_pools_are_shared_among_processes() {
         ["`gunicorn --workers 4 --threads 8`", "`create_engine(…, pool_size=7, max_overflow=0)`"]
     );
     let more = |stack: &str| {
-        printed(&format!("stack = '{stack}', processes = 2"), "kind = 'postgres'", "= 2", "= 4")
+        printed(&format!("stack = '{stack}', processes = 3"), "kind = 'postgres'", "= 3", "= 4")
     };
     assert_eq!(more("express"), ["`pm2 start … -i 4`"]);
     assert_eq!(more("django"), ["`gunicorn --workers 4 --threads 1`"]);
@@ -101,4 +124,70 @@ fn only_a_breaker_that_counts_failures_in_a_row_has_a_library() {
     };
     assert!(with("breaker for 3s")[0].contains("failure_threshold=6, recovery_timeout=3)"));
     assert_eq!(with("breaker 50% for 3s"), [""; 0]);
+}
+
+#[test]
+fn a_consumer_gets_no_setting_of_a_web_server() {
+    let text =
+        design("stack = 'spring', threads = 9", "kind = 'kafka'", "stack = 'spring', threads = 7");
+    assert!(settings(&text, "threads = 9", "threads = 27")[0].contains("Tomcat"));
+    assert_eq!(settings(&text, "threads = 7", "threads = 27"), [""; 0]);
+}
+
+#[test]
+fn a_queue_limit_and_a_health_check_are_settings_of_the_designs_own_load_balancer() {
+    let with = |balancer: &str, new: &str| {
+        let mut text = design("cores = 1", "kind = 'postgres'", "cores = 2");
+        if !balancer.is_empty() {
+            text = text.replace("rate", "via = 'lb', rate")
+                + &format!("\ncomponents.lb.kind = '{balancer}'");
+        }
+        settings(&text, "cores = 1", &format!("cores = 1, {new}")).concat()
+    };
+    assert_eq!(with("", "backlog = 6"), "");
+    assert!(with("nginx", "backlog = 6").contains("`max_conns=70`"));
+    let [nginx, any] = ["nginx", "load-balancer"].map(|it| with(it, "probe = 'api.run'"));
+    assert!(nginx.contains("NGINX Plus") && !nginx.contains("HAProxy"), "{nginx}");
+    assert!(any.contains("HAProxy"), "{any}");
+}
+
+#[test]
+fn only_a_queue_in_redis_gets_the_settings_and_caveats_of_redis() {
+    let edited = |queue: &str| {
+        let text =
+            design("stack = 'flask'", &format!("{queue}, instances = 1"), "stack = 'celery'");
+        let edits =
+            [("'celery'", "'celery', ack-early = false"), ("instances = 1", "instances = 2")];
+        let all = lines(&text, &edits).into_iter();
+        String::from_iter(all.map(|line| line.words() + &line.caveats.concat()))
+    };
+    let (redis, rabbit) = (edited("kind = 'queue', ordered = false"), edited("kind = 'rabbitmq'"));
+    for word in ["visibility_timeout", "Sentinel", "redelivers"] {
+        assert!(redis.contains(word) && !rabbit.contains(word), "{redis}\n{rabbit}");
+    }
+    assert!(rabbit.contains("acks_late") && rabbit.contains("fail over"), "{rabbit}");
+    let foreign = design("stack = 'flask'", "kind = 'queue', ordered = false", "stack = 'bullmq'");
+    assert_eq!(settings(&foreign, " other'", " other timeout 1s'"), [""; 0]);
+}
+
+#[test]
+fn a_first_replica_and_a_timeout_of_psycopg_have_their_caveats() {
+    let text = design("stack = 'flask'", "kind = 'postgres'", "cores = 2");
+    let caveats = |old, new| lines(&text, &[(old, new)]).remove(0).caveats.concat();
+    assert!(caveats("'postgres'", "'postgres', replicas = 1").contains("reads from no replica"));
+    assert!(caveats(" other'", " other timeout 1s'").contains("frozen database"));
+}
+
+#[test]
+fn a_client_gets_no_setting_if_its_calls_have_different_timeouts() {
+    let text = design("stack = 'flask'", "kind = 'postgres'", "cores = 2")
+        .replace("other']", "other', 'write item to other']");
+    let edits = [("from other", "from other timeout 1s"), ("to other", "to other timeout 2s")];
+    assert_eq!(
+        Vec::from_iter(lines(&text, &edits).iter().map(Change::words)),
+        [
+            "read item from other: a timeout of 1 s: no setting known",
+            "write item to other: a timeout of 2 s: no setting known"
+        ]
+    );
 }
