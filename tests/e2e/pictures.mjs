@@ -1,7 +1,7 @@
 // Takes the pictures that stand in the repository, of the page as it is: each lab's still and link preview, the ring and
 // the briefs of the ways in, the animation of the README, and the pictures of the docs. `cargo xtask pictures` builds
-// the site, serves it and runs this. Arguments choose among `PICTURES` and the cards by the start of their paths, as in
-// `docs/` or `static/cards/saga`.
+// the site, serves it and runs this. Arguments choose among the animation, `PICTURES` and the cards by the start of their
+// paths, as in `docs/` or `static/cards/saga`.
 import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
@@ -214,7 +214,7 @@ const wanted = process.argv.slice(2);
 const isWanted = ({ path }) => wanted.length === 0 || wanted.some((start) => path.startsWith(start));
 const browser = await launch();
 try {
-  if (wanted.length === 0) {
+  if (isWanted({ path: "docs/playground.gif" })) {
     writeFileSync(new URL("docs/playground.gif", root), await animation(browser, process.env.FAULTLINE_URL));
     checkSize("docs/playground.gif", 1_000_000);
   }

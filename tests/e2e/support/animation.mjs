@@ -1,48 +1,85 @@
-// The animation of the README: a shard is dragged around the ring, and a database on the whiteboard is killed.
+// The animation of the README: two-phase commit is used, broken and proved. The page runs on the studio's clock.
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
 
-import { boxOf } from "./chromium.mjs";
-import { openStudio, playFor, rewind } from "./studio.mjs";
+import { openRoute, openStudio, playFor, until } from "./studio.mjs";
 
-const SIZE = { width: 960, height: 560 };
+const SIZE = { width: 1120, height: 700 };
+// More colours would only smooth the letters' edges, and make the file larger.
+const COLOURS = 64;
 // The colour of the pixels that are as in the frame before.
-const UNCHANGED = 255;
+const UNCHANGED = COLOURS - 1;
+const GLIDE = { frames: 10, delay: 40 };
+// A request is shown a little faster than the page plays it, so that the sentences get most of the time.
+const REQUEST = { playedMs: 200, delay: 110 };
 
-// Plays both scenes. `shoot` takes a frame that stands for so many milliseconds.
+// Runs in the page. A screenshot has no pointer, so this draws one that follows the mouse.
+function drawPointer() {
+  const pointer = document.createElement("div");
+  pointer.style = "position: fixed; z-index: 99; pointer-events: none; translate: -24px -24px";
+  pointer.innerHTML = `<svg width="56" height="56" viewBox="-24 -24 56 56">
+    <circle r="20" fill="#fff6" stroke="#111" stroke-width="2" visibility="hidden"/>
+    <path d="M0 0v24l6-5.5 4.5 10 4.5-2-4.5-10h8z" fill="#111" stroke="#fff" stroke-width="2"/></svg>`;
+  document.body.append(pointer);
+  const follow = ({ x, y, buttons }) => {
+    Object.assign(pointer.style, { left: `${x}px`, top: `${y}px` });
+    pointer.querySelector("circle").setAttribute("visibility", buttons ? "visible" : "hidden");
+  };
+  ["pointermove", "pointerdown", "pointerup"].forEach((type) => addEventListener(type, follow, true));
+}
+
+// Plays the three steps. `shoot` takes a frame that stands for so many milliseconds.
 async function perform(page, shoot) {
-  await rewind(page, "hash-ring", 4);
-  await playFor(page, 500);
-  await shoot(1500);
-  const [ring, shard] = await Promise.all([".arcs", ".drag-handle"].map((part) => boxOf(page.locator(part))));
-  await page.mouse.move(shard.x + shard.width / 2, shard.y + shard.height / 2);
-  await page.mouse.down();
-  for (let turn = 0.32; turn < 0.96; turn += 0.02) {
-    const [right, up] = [Math.sin, Math.cos].map((of) => of(2 * Math.PI * turn));
-    await page.mouse.move(ring.x + (ring.width * (1 + right)) / 2, ring.y + (ring.height * (1 - up)) / 2);
-    await shoot(130);
-  }
-  await page.mouse.up();
-  await shoot(2000);
+  const has = (selector) => page.evaluate((it) => document.querySelector(it) !== null, selector);
+  let mouse = { x: 330, y: 330 };
 
-  await rewind(page, "whiteboard", 6);
-  while (!(await page.locator(".guide-touch").count())) {
+  async function press(step) {
+    const box = await page.locator(`[data-step=${step}] button`).first().boundingBox();
+    // The pointer rests in a corner of the button, where it covers no word.
+    const [from, to] = [mouse, { x: box.x + box.width - 8, y: box.y + box.height - 8 }];
+    for (let frame = 1; frame <= GLIDE.frames; frame += 1) {
+      const share = Math.sin((frame / GLIDE.frames) * (Math.PI / 2));
+      mouse = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+      await page.mouse.move(mouse.x, mouse.y);
+      await shoot(GLIDE.delay);
+    }
+    await page.mouse.down();
+    await shoot(400);
+    await page.mouse.up();
+  }
+
+  async function request(step, readingMs) {
+    await press(step);
+    await until(page, (it) => document.querySelector(it), `[data-step=${step}][data-done]`);
+    while (await has(".transport [aria-label=Pause]")) {
+      await playFor(page, REQUEST.playedMs);
+      await shoot(REQUEST.delay);
+    }
+    await playFor(page, 600);
+    await shoot(readingMs);
+  }
+
+  await openRoute(page, "#/lab/two-phase-commit?tab=play");
+  await page.evaluate(drawPointer);
+  await page.mouse.move(mouse.x, mouse.y);
+  await playFor(page, 500);
+  await shoot(1100);
+  await request("use", 3500);
+  await request("break", 5500);
+  await press("prove");
+  // The search takes real time, so the next frame is the end of its counterexample.
+  await until(page, () => document.querySelector(".answer[data-done]"));
+  while (!(await has(".stage-heading p.tone-lost"))) {
     await playFor(page, 500);
   }
-  await shoot(2000);
-  for (let press = 0; press < 2; press += 1) {
-    await page.keyboard.press("ArrowRight");
-    for (let frame = 0; frame < 24; frame += 1) {
-      await playFor(page, press ? 400 : 100);
-      await shoot(120);
-    }
-    await shoot(1500);
-  }
+  await playFor(page, 600);
+  await shoot(4000);
 }
 
 // The bytes of the GIF.
 export async function animation(browser, site) {
   const [page, frames] = [await openStudio(browser, site, SIZE), []];
+  await page.evaluate(() => void (globalThis.keepsFolds = true));
   const camera = await page.context().newCDPSession(page);
   await perform(page, async (delay) => {
     const { data } = await camera.send("Page.captureScreenshot");
@@ -51,13 +88,13 @@ export async function animation(browser, site) {
   await page.context().close();
   const samples = Buffer.concat(frames.filter((frame) => frame.delay > 1000).map((frame) => frame.pixels));
   const colours = gifenc.quantize(new Uint8Array(samples), UNCHANGED);
-  const palette = Array.from({ length: 256 }, (_, nth) => colours[nth] ?? [0, 0, 0]);
+  const palette = Array.from({ length: COLOURS }, (_, nth) => colours[nth] ?? [0, 0, 0]);
   const gif = gifenc.GIFEncoder();
   let before;
   for (const { delay, pixels } of frames) {
     const now = gifenc.applyPalette(pixels, colours);
     const changed = now.map((colour, at) => (before?.[at] === colour ? UNCHANGED : colour));
-    const options = { delay, dispose: 1, transparent: true, transparentIndex: UNCHANGED };
+    const options = { delay, dispose: 1, transparent: true, transparentIndex: UNCHANGED, colorDepth: Math.log2(COLOURS) };
     gif.writeFrame(changed, SIZE.width, SIZE.height, before ? options : { ...options, palette });
     before = now;
   }

@@ -7,11 +7,12 @@ const FILM_MS_MAX = 60_000;
 // Transitions go on for so long after a stop's last step.
 const SETTLE_MS = 1600;
 
-// Runs in the page: its frames and its CSS transitions go on only in `nextFrame`.
+// Runs in the page: its clock, its frames and its CSS transitions go on only in `nextFrame`.
 function takeOverTime() {
   const wanted = new Map();
   const ages = new WeakMap();
   let [now, last] = [0, 0];
+  performance.now = () => now;
   globalThis.requestAnimationFrame = (draw) => {
     last += 1;
     wanted.set(last, draw);
@@ -91,18 +92,21 @@ export function playFor(page, ms) {
 }
 
 // Waits without a frame of the page.
-const until = (page, holds, argument) => page.waitForFunction(holds, argument, { polling: 20 });
+export const until = (page, holds, argument) => page.waitForFunction(holds, argument, { polling: 20 });
 
-// Opens a stop at its first frame.
-export async function rewind(page, slug, stop) {
+// Opens a lab's route at its first frame.
+export async function openRoute(page, route) {
   const follow = (route) => page.evaluate((route) => void (location.hash = route), route);
   await follow("#/nowhere");
   await until(page, () => !document.querySelector(".stage"));
-  await follow(`#/lab/${slug}?story=${stop}`);
+  await follow(route);
   await until(page, () => document.querySelector(".lab-page:not([data-story-only]) .stage .fit svg")).catch(() => {
-    throw new Error(`“${slug}” is no lab; \`faultline labs\` lists them`);
+    throw new Error(`${route} shows no lab; \`faultline labs\` lists them`);
   });
 }
+
+// Opens a stop at its first frame.
+export const rewind = (page, slug, stop) => openRoute(page, `#/lab/${slug}?story=${stop}`);
 
 // A page in which stops can be filmed.
 export async function openStudio(browser, site, viewport) {
