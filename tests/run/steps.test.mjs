@@ -111,7 +111,7 @@ test("each step opens what waits for it, and no tab in use reloads", { timeout: 
   await heading(await run.tab("#/lab/sagga"), "Nothing is here");
 
   await run.pass("companion", "the real chat and proxy");
-  await chat.locator(".chat-real svg").getByText("Companion").first().waitFor();
+  await chat.locator(".chat-real svg").getByText("Server", { exact: true }).first().waitFor();
 
   await run.pass("all-labs", "all labs");
   await heading(saga, /saga/i);
