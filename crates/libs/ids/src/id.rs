@@ -176,7 +176,7 @@ const NONE: u64 = u64::MAX;
 
 /// Makes the ids of one worker.
 #[derive(Debug)]
-pub struct Generator<C = SystemClock, S = RuntimeLayout> {
+pub struct Generator<C = SystemClock, S = crate::places::Measured> {
     word: Word,
     policy: Policy,
     shape: S,

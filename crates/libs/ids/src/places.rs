@@ -119,21 +119,21 @@ impl Shape for RuntimeLayout {
 
 /// A layout that is known at compile time, by its index in [`LAYOUTS`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct ConstLayout<const INDEX: usize>;
+pub struct ConstLayout<const PLACE: usize>;
 
 /// [`PROTOTYPE`](super::layout::PROTOTYPE) at compile time.
 pub type Prototype = ConstLayout<0>;
 /// [`TWITTER`](super::layout::TWITTER) at compile time.
 pub type Twitter = ConstLayout<1>;
 
-impl<const INDEX: usize> Shape for ConstLayout<INDEX> {
+impl<const PLACE: usize> Shape for ConstLayout<INDEX> {
     fn layout(&self) -> Layout {
-        LAYOUTS[INDEX]
+        LAYOUTS[PLACE]
     }
 
     #[inline]
     fn places(&self) -> Places {
-        const { Places::of(&LAYOUTS[INDEX]) }
+        const { Places::of(&LAYOUTS[PLACE]) }
     }
 }
 

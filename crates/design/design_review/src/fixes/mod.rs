@@ -110,7 +110,7 @@ pub const TABLE: &[Remedy] = {
         row("deadline propagation", "retry-storm", &[Metastable], overload::deadline,
             "Each component must honour the deadline."),
         row("rate limit", "rate-limiter", &[Metastable, HealthCheck], overload::rate_limit,
-            "The limit must grow with the traffic."),
+            "The limit must grow with the traffic. Its shared counter is free here."),
         row("fewer retries", "retry-storm", &[Metastable], overload::fewer_retries, "More blips reach the users."),
         row("cache", "cache-strategies", &[Overload], sizes::cache, "Reads can be stale until their entry expires."),
         row("sharded counter", "locks", LOAD, sizes::sharded_counter, "A read must sum all counters."),

@@ -5,6 +5,7 @@ use super::summarised;
 use crate::marks::distinct;
 use crate::report::{Change, Fix, Overlap};
 use design::Design;
+use design_sim::gauges::cost;
 use number_words::list;
 
 fn edits<'a>(changes: &mut dyn Iterator<Item = &'a Change>) -> Vec<&'a Edit> {
@@ -40,7 +41,7 @@ pub fn overlap(design: &Design, fix: &Fix, earlier: &[(usize, &Fix)]) -> Option<
         let all = edits(&mut other.changes.iter());
         let changed_max = all.len() / 4;
         if has_taken(all, changed_max) {
-            whole.insert(0, number.to_string());
+            whole.insert(0, format!("{number} ({})", other.changes[0].pattern));
         }
     }
     for (number, other) in earlier {
@@ -54,6 +55,9 @@ pub fn overlap(design: &Design, fix: &Fix, earlier: &[(usize, &Fix)]) -> Option<
     }
     let noun = if whole.len() > 1 { "fixes" } else { "fix" };
     parts.splice(..0, (!whole.is_empty()).then(|| format!("{noun} {}", list(&whole))));
-    (!parts.is_empty())
-        .then(|| Overlap { needs: list(&parts), rest: summarised(&fix.changes, &base, &fixed) })
+    (!parts.is_empty()).then(|| Overlap {
+        needs: list(&parts),
+        rest: summarised(&fix.changes, &base, &fixed),
+        cost: i64::from(cost::total(&fixed)) - i64::from(cost::total(&base)),
+    })
 }

@@ -157,6 +157,7 @@ fn of_part(design: &Design, part: &Part, setting: Setting) -> Option<String> {
 /// Where the model is kinder to this setting than a real system.
 fn caveat(before: &Design, after: &Design, part: &Part, setting: Setting) -> Option<&'static str> {
     let is_first_spare = before.part(&part.name).is_some_and(|old| !wiring::has_spare(before, old));
+    let is_kafka = |queue: &&Part| queue.product == Some(Product::Kafka);
     let is_read = |step: &design::Step| {
         matches!(step.verb, Verb::Read { .. })
             && wiring::calls(step, &part.name)
@@ -172,7 +173,18 @@ fn caveat(before: &Design, after: &Design, part: &Part, setting: Setting) -> Opt
         (Kind::Store | Kind::Cache, Setting::Replicas)
             if is_first_spare && after.steps().any(is_read) =>
         {
-            "a default client reads from no replica"
+            "default clients do not read from replicas and so wait for the failover"
+        }
+        (Kind::LoadBalancer, Setting::Machines) if is_first_spare => {
+            "a second load balancer needs a floating IP"
+        }
+        (Kind::Service, Setting::Machines)
+            if is_first_spare && roles(after, part).0.iter().any(is_kafka) =>
+        {
+            "Kafka notices a dead consumer only after 45 s"
+        }
+        (Kind::Service, Setting::Attempts) if of_service(after, part, setting).is_some() => {
+            "this setting stops retrying after some minutes"
         }
         (Kind::Store, Setting::Failover) if part.product == Some(Product::Mysql) => {
             "MySQL promotes no replica by itself"

@@ -136,7 +136,11 @@ fn of_setting(part: &Part, old: Option<&Part>, setting: Setting, value: u64) -> 
         (Failover, _) => {
             match old.map(|old| old.get(Failover)).filter(|default| *default < value) {
                 Some(default) => {
-                    format!("a real failover of {} (default: {})", time(value), time(default))
+                    format!(
+                        "a realistic failover of {} (the model assumed {})",
+                        time(value),
+                        time(default)
+                    )
                 }
                 None => format!("an automatic failover within {}", time(value)),
             }
@@ -187,7 +191,7 @@ fn of_option(step: &Step, option: StepOption, value: Option<u64>) -> String {
         (IfUnchanged, _) => "only if unchanged",
         (ForUpdate, _) => "locks its row until the write",
         (Compensate, _) => "undone if the request fails",
-        (Outbox, _) => "committed with the write before it",
+        (Outbox, _) => "a transactional outbox, committed with the write before it",
         (Atomic, _) => "in one transaction with the write before it",
         (Primary, _) => "from the primary",
         (SingleFlight, _) => "one read for all misses of a key",

@@ -56,10 +56,12 @@ pub struct Fix {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Overlap {
-    /// “fix 2 and the idempotency key of fix 3”.
+    /// “fix 2 (timeout) and the idempotency key of fix 3”.
     pub needs: String,
     /// The edits that come on top of those.
     pub rest: Vec<Change>,
+    /// The dollars a month that these add.
+    pub cost: i64,
 }
 
 /// The share of a flow that fails in a short stall, without and with a fix.
@@ -119,7 +121,7 @@ impl Withheld {
     /// The offered fix may have the same edits, with others that make them safe.
     fn clause(&self, is_made_safe: bool) -> String {
         let Withheld { name, measure, before, after, .. } = self;
-        let alone = if is_made_safe { " alone" } else { "" };
+        let alone = if is_made_safe { " without the other edits" } else { "" };
         match self.is_counted {
             true => format!("{name}{alone}, which adds {measure} {before} → {after}"),
             false => format!("{name}{alone}, with which model checking finds {measure}"),

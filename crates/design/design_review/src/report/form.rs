@@ -1,6 +1,6 @@
 //! The short form of a finding, which the terminal, Markdown and the board all show. Its texts are marked.
 
-use super::{Finding, Fix, Fixing, Withheld};
+use super::{Change, Finding, Fix, Fixing, Withheld};
 use crate::marks::{code, distinct};
 use number_words::{count, duration};
 
@@ -73,7 +73,7 @@ impl Finding {
             Fixing::NotAsked => Section::of(Section::FIX, String::new()),
         });
         let caveats = found.iter().flat_map(|fix| fix.own_changes()).flat_map(|it| &it.caveats);
-        let note = match distinct(&mut caveats.map(|clause| (*clause).to_owned())).join(", and ") {
+        let note = match distinct(&mut caveats.map(|clause| (*clause).to_owned())).join("; ") {
             clauses if clauses.is_empty() => clauses,
             clauses => format!("Unlike the model, {clauses}."),
         };
@@ -151,27 +151,31 @@ fn steps(fix: &Fix) -> Section {
         Some(overlap) => format!("{}, and then:", capital(&overlap.needs)),
         None => name,
     };
+    // A few edits without a setting are marked one by one.
     let unknown = match changes.iter().filter(|change| change.settings.is_empty()).count() {
-        0 => "",
-        all if all == changes.len() => "No setting known.",
-        1 => "Other edit: no setting known.",
-        _ => "Other edits: no setting known.",
+        ..=2 => "",
+        all if all == changes.len() => "No setting known for these edits.",
+        _ => "No setting known, except where printed.",
+    };
+    let item = |change: &Change| match change.settings.is_empty() && unknown.is_empty() {
+        true => (format!("{} (no setting known)", change.marked), Vec::new()),
+        false => (change.marked.clone(), change.settings.clone()),
     };
     let left = fix.leaves.iter().map(|key| format!(" It does not end {}.", code(key)));
     Section {
         label: Section::FIX,
         text,
-        items: changes.iter().map(|it| (it.marked.clone(), it.settings.clone())).collect(),
+        items: changes.iter().map(item).collect(),
         note: (unknown.to_owned() + &String::from_iter(left)).trim_start().to_owned(),
     }
 }
 
 fn price(fix: &Fix) -> String {
-    let dollars = count(fix.cost.unsigned_abs());
-    let in_all = if fix.overlap.is_some() { " in all" } else { "" };
+    let (cost, more) = fix.overlap.as_ref().map_or((fix.cost, ""), |it| (it.cost, " more"));
+    let dollars = count(cost.unsigned_abs());
     let figures = [
-        (fix.cost > 0).then(|| format!("${dollars} a month{in_all}.")),
-        (fix.cost < 0).then(|| format!("It saves ${dollars} a month.")),
+        (cost > 0).then(|| format!("${dollars} a month{more}.")),
+        (cost < 0).then(|| format!("It saves ${dollars} a month.")),
         (fix.p99 > 0.0).then(|| format!("p99 latency rises by {}.", duration(fix.p99 / 1e3))),
         fix.added_errors().map(|share| format!("Without a fault, {share} more requests fail.")),
         fix.stall.as_ref().map(|errors| {
@@ -184,7 +188,10 @@ fn price(fix: &Fix) -> String {
     let is_told = |text: &&str| *text == crate::fixes::SLOW_CALLS_FAIL && fix.stall.is_some();
     let trade_offs = fix.own_changes().iter().map(|it| it.trade_off).filter(|it| !is_told(it));
     let trade_offs = trade_offs.map(str::to_owned);
-    let reveals = fix.reveals.iter().map(|what| format!("It reveals another weakness. {what}"));
+    let reveals = fix
+        .reveals
+        .iter()
+        .map(|what| format!("With it, the review finds another weakness. {what}"));
     let mut all = distinct(&mut figures.into_iter().flatten().chain(trade_offs).chain(reveals));
     all.retain(|sentence| !sentence.is_empty());
     match &fix.overlap {

@@ -61,7 +61,10 @@ fn a_timeout_between_two_writes_brings_their_compensation() {
     let report = review(&text, Scope::FindingsAndFixes).unwrap();
     finding(&report, "partial main");
     let cascade = finding(&report, "cascade psp");
-    assert!(withheld_line(&cascade).starts_with("Withheld: Timeout alone, which adds partial"));
+    assert!(
+        withheld_line(&cascade)
+            .starts_with("Withheld: Timeout without the other edits, which adds partial")
+    );
     let fix = cascade.fix.found().unwrap();
     assert_eq!(fix.name, "timeout and compensation");
     assert!(cases(&fix.fixed, "partial") <= cases(&cascade.failing, "partial"));
@@ -92,7 +95,7 @@ fn a_fix_with_a_failover_manager_is_proved_with_its_real_time() {
     let (failover, single) = fix(&design(""), "single-point db");
     let downtime: f64 = single.after.trim_end_matches(" s").parse().unwrap();
     assert!(failover == Span::secs(30) && (25.0..36.0).contains(&downtime), "{downtime}");
-    assert!(single.changes[0].edit.contains("default: 5 s"));
+    assert!(single.changes[0].edit.contains("the model assumed 5 s"));
     let (failover, loss) = fix(&design(", replicas = 1, lag = '1s'"), "failover-loss db");
     assert!(failover == Span::secs(30) && read(&loss.fixed).run.seconds > 35);
     assert_eq!(

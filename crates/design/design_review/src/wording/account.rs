@@ -5,7 +5,7 @@ use crate::marks::{code, distinct, quotes_as_code};
 use crate::report::{Account, Resource, Weakness, capital};
 use crate::symptom::{Cause, Harmed, Symptom};
 use crate::wiring;
-use design::{Design, Effect, Kind};
+use design::{Design, Effect, Kind, Setting};
 
 /// The symptoms of one cause, the clearest first.
 pub fn account(design: &Design, symptoms: &[&Symptom]) -> Account {
@@ -48,6 +48,11 @@ fn cause(design: &Design, symptom: &Symptom) -> String {
                 format!("{part} acknowledges a write before its disk or a replica has it.")
             }
             Cause::EarlyAck => format!("{part} acknowledges a job before it runs the job."),
+            Cause::NoRetry
+                if design.part(&symptom.part).is_some_and(|it| it.get(Setting::Attempts) == 1) =>
+            {
+                format!("{part} does not retry a failed job, and discards it.")
+            }
             Cause::NoRetry => format!("{part} discards a job that has no attempt left."),
             _ if is_volatile(design, symptom) => {
                 "No step writes them to a database, and a cache may drop any entry.".to_owned()
