@@ -126,7 +126,7 @@ pub type Prototype = ConstLayout<0>;
 /// [`TWITTER`](super::layout::TWITTER) at compile time.
 pub type Twitter = ConstLayout<1>;
 
-impl<const PLACE: usize> Shape for ConstLayout<INDEX> {
+impl<const PLACE: usize> Shape for ConstLayout<PLACE> {
     fn layout(&self) -> Layout {
         LAYOUTS[PLACE]
     }
