@@ -7,7 +7,7 @@
 mod generator;
 
 use design::Design;
-use design_review::fixes::{applied, is_same};
+use design_review::edit::{applied, is_same};
 use design_review::{Finding, Scope, review};
 use std::ops::Range;
 

@@ -11,6 +11,7 @@
 //! | --- | --- |
 //! | `marks` | text in which names and settings are code |
 //! | `standing` | whether a finding fails |
+//! | `edit` | the edits that make one design of another |
 //! | `report` | the result, and the short form of a finding |
 //! | `address` | the link to a review or a finding |
 //! | `markdown` | a report for a pull request |
@@ -22,7 +23,7 @@
 //! | `experiments` | the table of faults. **A new experiment is a row.** |
 //! | `symptom` | what an experiment shows; `design_sim::diagnosis` names its cause |
 //! | `survey` | all experiments on one design |
-//! | `fixes` | the table of edits. **A new fix is a row.** |
+//! | `fixes` | the table of remedies, and the words and real settings of their edits. **A new fix is a row.** |
 //! | `price` | the errors that a fix adds |
 //! | `repair` | the search for a chain of edits, and its checks, also for harm to data |
 //! | `wording` | symptoms and fixes as a report has them |
@@ -40,6 +41,7 @@ mod address;
 pub mod baseline;
 pub mod capacity;
 mod compare;
+pub mod edit;
 pub mod experiments;
 pub mod fixes;
 mod group;

@@ -95,13 +95,8 @@ impl Pair<'_> {
         if violation.witness.is_some() {
             return Difference::Alike;
         }
-        let designs = Designs {
-            trials: self.trials,
-            before: self.other,
-            after: self.own,
-            rise: RISE,
-            stops_early: false,
-        };
+        let designs =
+            Designs { trials: self.trials, before: self.other, after: self.own, rise: RISE };
         let added = match designs.in_run(&symptom.experiment, Some(symptom.kind)).await {
             None if !is_possible => designs.of_new(symptom).await.filter(|it| it.figures[0] == "0"),
             added => added,

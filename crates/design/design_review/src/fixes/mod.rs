@@ -4,7 +4,6 @@
 mod bulkheads;
 mod data;
 mod draft;
-mod edit;
 mod isolation;
 mod jobs;
 mod overlap;
@@ -15,12 +14,12 @@ mod sizes;
 mod summary;
 mod words;
 
-pub use edit::{Edit, applied, is_same};
 pub(crate) use overlap::overlap;
 pub use summary::summarised;
 
 use crate::baseline::Baseline;
-use crate::report::{Change, Weakness};
+use crate::edit::between;
+use crate::report::{Change, SLOW_CALLS_FAIL, Weakness};
 use crate::symptom::{Cause, Symptom};
 use design::Design;
 use draft::Draft;
@@ -37,7 +36,6 @@ pub struct Remedy {
 }
 
 const TIMED_OUT: &str = "A write that timed out may still take effect.";
-pub(crate) const SLOW_CALLS_FAIL: &str = "More of the slow calls fail.";
 
 /// Of the rows for one cause, the earlier is tried first.
 #[rustfmt::skip]
@@ -157,7 +155,7 @@ impl Remedy {
                 }
                 own => own,
             },
-            edits: edit::between(design, &edit.design),
+            edits: between(design, &edit.design),
             ..Change::default()
         };
         let keeps_needs = edit

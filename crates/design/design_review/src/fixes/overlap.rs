@@ -1,7 +1,7 @@
 //! The edits that a fix shares with those of earlier findings. It names these findings, and does not repeat them.
 
-use super::edit::{Edit, applied, between, is_same};
 use super::summarised;
+use crate::edit::{Edit, applied, between, is_same};
 use crate::marks::distinct;
 use crate::report::{Change, Fix, Overlap};
 use design::Design;

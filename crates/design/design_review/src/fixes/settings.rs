@@ -1,6 +1,6 @@
 //! The real settings that make an edit. `tests/reality` pastes the texts of the same table into real applications.
 
-use super::edit::Edit;
+use crate::edit::Edit;
 use crate::wiring;
 use design::{Design, Kind, Part, Product, QUORUM, Setting, Stack, StepOption, Verb};
 use kernel::decimal::plain;
@@ -60,7 +60,7 @@ fn of_product(part: &Part, usual: [&str; 2], setting: &str, value: u64) -> Optio
         None => {
             text(name, setting, value, part).map(|text| match text.to_lowercase().contains(name) {
                 true => text,
-                false => format!("{text}, for {label}"),
+                false => format!("With {label}: {text}"),
             })
         }
     }

@@ -1,16 +1,20 @@
 //! The edits of a fix as the lines of a report. Edits of one subject share a line, and so do equal edits of several.
 
-use super::edit::{Edit, StepName, between};
 use super::{settings, words};
+use crate::edit::{Edit, StepName, between};
 use crate::marks::{code, distinct, plain};
 use crate::report::Change;
 use crate::wiring;
 use design::{Design, Step, StepOption};
 use number_words::list;
 
+const CALLS: &str = "Calls to ";
+
 struct Line {
     /// The words before the subjects, such as “Calls to ”.
-    lead: String,
+    lead: &'static str,
+    /// The services that make those calls, unless no other makes any.
+    callers: Vec<String>,
     subjects: Vec<String>,
     words: Vec<String>,
     settings: Vec<String>,
@@ -43,6 +47,7 @@ fn joined(lines: Vec<Line>, fits: &dyn Fn(&Line, &Line) -> bool) -> Vec<Line> {
             continue;
         };
         let pairs = [
+            (&mut first.callers, line.callers),
             (&mut first.subjects, line.subjects),
             (&mut first.words, line.words),
             (&mut first.settings, line.settings),
@@ -64,8 +69,7 @@ fn of_timeout(step: &StepName, micros: u64, after: &Design, line: &dyn Fn() -> L
         name != service && wiring::callees(step).next().is_some()
     })
     .is_empty();
-    let lead =
-        if is_only_caller { "Calls to ".to_owned() } else { format!("Calls from `{service}` to ") };
+    let callers = Vec::from_iter((!is_only_caller).then(|| code(service)));
     let mut by_step = line();
     for callee in callees {
         let calls = wiring::spots(after, &|name, step| {
@@ -78,7 +82,8 @@ fn of_timeout(step: &StepName, micros: u64, after: &Design, line: &dyn Fn() -> L
         let (settings, caveats) = (Vec::from_iter(real.text), Vec::from_iter(real.caveat));
         if is_for_all {
             lines.push(Line {
-                lead: lead.clone(),
+                lead: CALLS,
+                callers: callers.clone(),
                 subjects: vec![code(callee)],
                 settings,
                 caveats,
@@ -106,7 +111,8 @@ pub fn summarised(sources: &[Change], before: &Design, after: &Design) -> Vec<Ch
         let has_touched = |source: &Change| source.edits.iter().any(|own| own.is_like(edit));
         let source = sources.iter().rposition(has_touched).unwrap_or(sources.len() - 1);
         let line = || Line {
-            lead: String::new(),
+            lead: "",
+            callers: Vec::new(),
             subjects: vec![words::subject(edit, before, after)],
             words: Vec::from_iter(
                 Some(words::words(edit, before, after)).filter(|it| !it.is_empty()),
@@ -119,11 +125,7 @@ pub fn summarised(sources: &[Change], before: &Design, after: &Design) -> Vec<Ch
         if let Edit::Option(step, StepOption::Timeout, Some(micros)) = edit {
             lines.extend(of_timeout(step, *micros, after, &line));
         } else if let Some(data) = all_writes(edit, after) {
-            lines.push(Line {
-                lead: "Writes of ".to_owned(),
-                subjects: vec![code(data)],
-                ..line()
-            });
+            lines.push(Line { lead: "Writes of ", subjects: vec![code(data)], ..line() });
         } else {
             let real = settings::of(edit, before, after);
             let (settings, caveats) = (Vec::from_iter(real.text), Vec::from_iter(real.caveat));
@@ -137,43 +139,64 @@ pub fn summarised(sources: &[Change], before: &Design, after: &Design) -> Vec<Ch
         _ => (2, line.source as u64),
     });
     let lines = joined(lines, &|first, line| {
-        first.may_join(line, sources) && first.subjects == line.subjects
+        first.may_join(line, sources)
+            && (&first.callers, &first.subjects) == (&line.callers, &line.subjects)
     });
     let lines = joined(lines, &|first, line| {
         first.may_join(line, sources)
-            && first.words == line.words
+            && (&first.callers, &first.words) == (&line.callers, &line.words)
             && (first.settings == line.settings || !first.lead.is_empty())
     });
-    let change = |Line { lead, subjects, words, settings, caveats, source, edits }: Line| {
-        let colon = if words.is_empty() { "" } else { ": " };
-        let words = match &words[..] {
-            [copy, sizes @ ..] if copy.starts_with("a copy") && !sizes.is_empty() => {
-                format!("{copy} with {}", list(sizes))
-            }
-            all => list(all),
-        };
-        let marked = [&lead, &list(&subjects), colon, &words].concat();
-        // With an idempotency key, a retry settles a write that has timed out.
-        let is_unkeyed = |step: &Step| wiring::is_write(step) && !step.options.is_once;
-        let has_write = |edit: &Edit| match edit {
-            Edit::Option(step, ..) => step
-                .spot(after)
-                .is_some_and(|it| wiring::leads_to(after, it.step(after), &is_unkeyed)),
-            _ => false,
-        };
-        let trade_off = match sources[source].trade_off {
-            super::TIMED_OUT if !edits.iter().any(has_write) => "",
-            own => own,
-        };
-        Change {
-            edit: plain(&marked),
-            marked,
-            settings,
-            caveats,
-            trade_off,
-            edits,
-            ..sources[source].clone()
+    let mut lines = joined(lines, &|first, line| {
+        first.may_join(line, sources)
+            && (&first.subjects, &first.words, &first.settings)
+                == (&line.subjects, &line.words, &line.settings)
+    });
+    // A component is introduced once.
+    for line in lines
+        .iter_mut()
+        .filter(|line| line.is_new() && !line.edits.iter().any(|it| matches!(it, Edit::Add { .. })))
+    {
+        for subject in &mut line.subjects {
+            subject.drain(..subject.find('`').unwrap_or(0));
         }
-    };
+    }
+    let change =
+        |Line { lead, callers, subjects, words, settings, caveats, source, edits }: Line| {
+            let colon = if words.is_empty() { "" } else { ": " };
+            let words = match &words[..] {
+                [copy, sizes @ ..] if copy.starts_with("a copy") && !sizes.is_empty() => {
+                    format!("{copy} with {}", list(sizes))
+                }
+                all => list(all),
+            };
+            let lead = if callers.is_empty() {
+                lead.to_owned()
+            } else {
+                format!("Calls from {} to ", list(&callers))
+            };
+            let marked = [&lead, &list(&subjects), colon, &words].concat();
+            // With an idempotency key, a retry settles a write that has timed out.
+            let is_unkeyed = |step: &Step| wiring::is_write(step) && !step.options.is_once;
+            let has_write = |edit: &Edit| match edit {
+                Edit::Option(step, ..) => step
+                    .spot(after)
+                    .is_some_and(|it| wiring::leads_to(after, it.step(after), &is_unkeyed)),
+                _ => false,
+            };
+            let trade_off = match sources[source].trade_off {
+                super::TIMED_OUT if !edits.iter().any(has_write) => "",
+                own => own,
+            };
+            Change {
+                edit: plain(&marked),
+                marked,
+                settings,
+                caveats,
+                trade_off,
+                edits,
+                ..sources[source].clone()
+            }
+        };
     lines.into_iter().map(change).collect()
 }

@@ -1,6 +1,6 @@
 //! An edit in marked words: its subject, and what that gets.
 
-use super::edit::{Client, Edit, StepName};
+use crate::edit::{Client, Edit, StepName};
 use crate::marks::code;
 use crate::wiring;
 use design::values::setting_text;
@@ -75,7 +75,7 @@ pub fn words(edit: &Edit, before: &Design, after: &Design) -> String {
         Edit::Client(_, Client::Region(region)) => {
             format!("clients go to the region `{}`", region.as_deref().unwrap_or_default())
         }
-        Edit::Move(_, service) => format!("moves to `{service}`"),
+        Edit::Move(_, service) => format!("moved to `{service}`"),
         Edit::Steps(address, stages) => of_steps(address, stages, before, after),
         Edit::Option(step, option, value) => step
             .spot(after)

@@ -1,7 +1,8 @@
 //! What a chain of edits must pass to be a fix.
 
 use super::harm::{AddedHarm, Designs};
-use super::search::{Chain, Check, Failure, Problem, Rejection};
+use super::search::{Chain, Check, Problem, Rejection};
+use super::solve::{Breadth, Depth};
 use crate::baseline::{Baseline, SEED};
 use crate::experiments::{self, Demand, Experiment, SETTLED};
 use crate::price;
@@ -13,12 +14,8 @@ use crate::trial::{Method, Observation};
 use design::{Design, Effect};
 use design_sim::goals;
 use design_sim::verdict::SEEDS;
-use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The most chains that are run for one finding, and for the joint fix of several.
-const CHAINS_MAX: usize = 24;
-const JOINT_CHAINS_MAX: usize = 6;
 /// The share of a flow that a fix may cost without a fault.
 const ERRORS_MAX: f64 = 0.005;
 
@@ -35,7 +32,7 @@ pub struct Repair {
     pub outcomes: Vec<Outcome>,
     /// Whether the design then meets its own SLOs, but the cost.
     pub meets_slos: bool,
-    /// As in [`Failure`].
+    /// As in [`super::Failure`].
     pub withheld: Option<(Vec<Change>, AddedHarm)>,
 }
 
@@ -72,94 +69,7 @@ impl Repair {
     }
 }
 
-/// The experiments that a chain must pass, beside its finding's file.
-#[derive(Clone, Copy)]
-enum Breadth<'a> {
-    /// Those that have shown the finding, and the deaths in its component.
-    Own,
-    /// All, with the design's own verdict. The findings with these ids must be gone too.
-    All(&'a [String]),
-}
-
-/// All experiments cost as much as the review of a design. So only the smallest chain that passes the likely ones
-/// gets them all.
-#[derive(Clone, Copy)]
-enum Depth<'a> {
-    /// The experiments that reject most chains, and those behind these rejections by the whole test.
-    Likely(&'a [Rejection]),
-    Whole,
-}
-
-impl Depth<'_> {
-    /// Whether it has a check that only such a rejection makes likely.
-    fn has(self, is_such: &dyn Fn(&Rejection) -> bool) -> bool {
-        let Depth::Likely(rejections) = self else { return true };
-        rejections.iter().any(is_such)
-    }
-
-    fn has_experiment(self, is_such: &dyn Fn(&Experiment) -> bool) -> bool {
-        self.has(&|rejection| rejection.symptom.iter().any(|it| is_such(&it.experiment)))
-    }
-}
-
 impl Problem<'_> {
-    /// The smallest fix found.
-    pub async fn solve(self) -> Result<Repair, Failure> {
-        self.solve_from(&[], CHAINS_MAX, Breadth::All(&[])).await
-    }
-
-    /// The same for a finding whose fix will get the other checks in [`Problem::solve_jointly`].
-    pub async fn solve_alone(self) -> Result<Repair, Failure> {
-        self.solve_from(&[], CHAINS_MAX, Breadth::Own).await
-    }
-
-    /// One fix for the findings with these ids, from the chains that each has got alone.
-    pub async fn solve_jointly(self, ids: &[String], chains: &[&Chain]) -> Result<Repair, Failure> {
-        self.solve_from(chains, JOINT_CHAINS_MAX, Breadth::All(ids)).await
-    }
-
-    async fn solve_from(
-        self,
-        given: &[&Chain],
-        chains: usize,
-        breadth: Breadth<'_>,
-    ) -> Result<Repair, Failure> {
-        let start = Chain::union(self.design, given, self.baseline);
-        // Where chains have several edits, those of one can do the work of another's.
-        let needed =
-            if given.iter().all(|it| it.changes.len() == 1) { start.changes.len() } else { 0 };
-        let (first_harm, refuted) = (&RefCell::new(None), &RefCell::new(Vec::new()));
-        let test = |chain: Chain, is_whole: bool| -> Task<'_, Result<Repair, Rejection>> {
-            Box::pin(async move {
-                let refuted: Vec<(Design, Rejection)> = refuted.borrow().clone();
-                if let Some((_, rejection)) = refuted.iter().find(|it| it.0 == chain.design) {
-                    return Err(rejection.clone());
-                }
-                let earlier = Vec::from_iter(refuted.into_iter().map(|(_, rejection)| rejection));
-                let depth = if is_whole { Depth::Whole } else { Depth::Likely(&earlier) };
-                let changes = chain.summary(self.design);
-                self.check(chain, breadth, depth).await.inspect_err(|rejection| {
-                    if let Some(harm) = &rejection.harm {
-                        first_harm.borrow_mut().get_or_insert((changes, AddedHarm::clone(harm)));
-                    }
-                })
-            })
-        };
-        // The search begins again after a chain has failed the whole test. It then knows the trials of its first steps.
-        loop {
-            let found =
-                self.search_from(start.clone(), needed, chains, &|chain| test(chain, false)).await;
-            let chain = match found {
-                Ok(repair) => repair.chain,
-                Err(failure) => return Err(Failure { withheld: first_harm.take(), ..failure }),
-            };
-            match test(chain.clone(), true).await {
-                Ok(repair) => return Ok(Repair { withheld: first_harm.take(), ..repair }),
-                Err(rejection) => refuted.borrow_mut().push((chain.design, rejection)),
-            }
-        }
-    }
-
     /// Whether the design had a symptom before. The first case of harm to data hides others of its kind, so
     /// [`Problem::added_harm`] compares those.
     fn is_known(self, symptom: &Symptom, changed: &Design) -> bool {
@@ -209,7 +119,7 @@ impl Problem<'_> {
                 || symptom.harm().0 >= own.harm().0.max(1) && survey::is_certain(symptom))
     }
 
-    fn check<'a>(
+    pub(super) fn check<'a>(
         &'a self,
         chain: Chain,
         breadth: Breadth<'a>,
@@ -257,37 +167,14 @@ impl Problem<'_> {
                 before: self.baseline,
                 after: &baseline,
                 rise: RISE,
-                stops_early: true,
             };
-            let has_shown_it = |experiment: &Experiment| {
-                own.iter().any(|symptom| symptom.experiment.words == experiment.words)
-            };
-            let mut all = kernel::order::sorted(experiments::all(&baseline), |experiment| {
-                ((!has_shown_it(experiment)).into(), 0)
-            });
-            all.retain(|experiment| match breadth {
-                Breadth::Own => {
-                    has_shown_it(experiment)
-                        || self.symptom.kind == Weakness::SinglePoint
-                            && experiment.demand == Demand::Redundancy
-                            && experiment.part == self.symptom.experiment.part
-                }
-                // The stall of the same component is the harder test.
-                Breadth::All(_) if matches!(experiment.effect(), Some(Effect::Slow(_))) => {
-                    has_shown_it(experiment)
-                }
-                Breadth::All(_) => experiment.demand != Demand::Figure,
-            });
-            all.retain(|experiment| {
-                has_shown_it(experiment) || depth.has_experiment(&|it| it.is_like(experiment))
-            });
+            let all = self.experiments(&baseline, &own, breadth, depth);
             let search = survey::model_checking(self.trials, &baseline)
                 .filter(|_| matches!(breadth, Breadth::All(_)) || !keeps_steps)
                 .filter(|_| {
                     self.symptom.experiment.lasts == 0 || depth.has_experiment(&|it| it.lasts == 0)
                 });
             let runs = all.into_iter().map(|experiment| {
-                let experiment = self.at_length(experiment, &baseline.design);
                 // No cause would make an outage in a long surge the finding, or as harmful.
                 let needs_cause = !experiment.is_long_surge()
                     || !self.symptom.kind.harms_data()
@@ -320,6 +207,43 @@ impl Problem<'_> {
                 && self.check_goals(&chain, &baseline).await?;
             Ok(Repair { chain, baseline, run, outcomes, meets_slos, withheld: None })
         })
+    }
+
+    /// The experiments on a changed design. Those that have shown the `own` symptoms come first.
+    fn experiments(
+        self,
+        baseline: &Baseline,
+        own: &[Symptom],
+        breadth: Breadth<'_>,
+        depth: Depth<'_>,
+    ) -> Vec<Experiment> {
+        let has_shown_it = |experiment: &Experiment| {
+            own.iter().any(|symptom| symptom.experiment.words == experiment.words)
+        };
+        let mut all = kernel::order::sorted(experiments::all(baseline), |experiment| {
+            ((!has_shown_it(experiment)).into(), 0)
+        });
+        all.retain(|experiment| match breadth {
+            Breadth::Own => {
+                has_shown_it(experiment)
+                    || self.symptom.kind == Weakness::SinglePoint
+                        && experiment.demand == Demand::Redundancy
+                        && experiment.part == self.symptom.experiment.part
+            }
+            // The stall of the same component is the harder test.
+            Breadth::All(_) if matches!(experiment.effect(), Some(Effect::Slow(_))) => {
+                has_shown_it(experiment)
+            }
+            Breadth::All(_) => experiment.demand != Demand::Figure,
+        });
+        all.retain(|experiment| {
+            // An instance that a chain has put behind a load balancer often lacks a health check.
+            let is_new = self.settled.iter().all(|earlier| earlier.words != experiment.words);
+            has_shown_it(experiment)
+                || experiment.is_freeze() && is_new
+                || depth.has_experiment(&|it| it.is_like(experiment))
+        });
+        all.into_iter().map(|experiment| self.at_length(experiment, &baseline.design)).collect()
     }
 
     /// An experiment on a changed design, without the short forms that would only leave its question open.

@@ -5,9 +5,9 @@ use crate::experiments::Experiment;
 use crate::report::Weakness;
 use crate::schedule::{Task, Trials, join, join_until};
 use crate::symptom::{self, Symptom};
-use crate::trial::{EarlyStop, Method, Observation};
+use crate::trial::{Method, Observation};
 use crate::{survey, wiring};
-use design::{Reach, Victim};
+use design::{Design, Reach, Victim};
 use design_sim::verdict::SEEDS;
 use number_words::count;
 use std::rc::Rc;
@@ -25,8 +25,6 @@ pub struct Designs<'a> {
     pub after: &'a Baseline,
     /// The factor by which the cases must rise. Any edit changes the luck of a run.
     pub rise: f64,
-    /// Whether a run with a fault ends once the design is healthy again.
-    pub stops_early: bool,
 }
 
 fn cases(run: &Observation, kind: Weakness) -> u32 {
@@ -65,15 +63,11 @@ impl Designs<'_> {
         all
     }
 
-    fn stop(&self, experiment: &Experiment, baseline: &Baseline) -> Option<EarlyStop> {
-        experiment.early_stop(baseline).filter(|_| self.stops_early && experiment.lasts > 0)
-    }
-
-    /// The run of the earlier design under a fault. Where it had a failover, a fix only corrects the time of that.
-    fn earlier(&self, experiment: &Experiment, seed: u64) -> Task<'_, Rc<Observation>> {
-        let mut design = experiment.on(&self.before.with_slos());
+    /// The earlier design under a fault. Where it had a failover, a fix only corrects the time of that.
+    fn earlier(&self, experiment: &Experiment) -> Design {
+        let mut design = experiment.on(&self.before.design);
         wiring::correct_failovers(&mut design, &self.after.design);
-        self.trials.run(&design, seed, self.stop(experiment, self.before))
+        design
     }
 
     /// The cases of a kind in the earlier design, and the run of the later one, under the same fault and seed.
@@ -83,10 +77,9 @@ impl Designs<'_> {
         kind: Weakness,
         seed: u64,
     ) -> Option<(u32, Rc<Observation>)> {
-        let earlier = self.counterparts(experiment).into_iter().map(|it| self.earlier(&it, seed));
-        let (later, stop) =
-            (experiment.on(&self.after.with_slos()), self.stop(experiment, self.after));
-        let mut runs = join(earlier.chain([self.trials.run(&later, seed, stop)]).collect()).await;
+        let earlier = self.counterparts(experiment).into_iter().map(|it| self.earlier(&it));
+        let designs = earlier.chain([experiment.on(&self.after.design)]);
+        let mut runs = join(designs.map(|it| self.trials.run(&it, seed, None)).collect()).await;
         runs.iter().all(|run| !run.is_past_limits).then_some(())?;
         let later = runs.pop()?;
         Some((runs.iter().map(|run| cases(run, kind)).max()?, later))

@@ -3,6 +3,7 @@
 mod checks;
 mod harm;
 mod search;
+mod solve;
 
 pub use checks::Repair;
 pub use harm::{AddedHarm, Designs};

@@ -1,10 +1,13 @@
 //! The fix of a finding, with its effect and its price.
 
 use super::Playback;
-use crate::fixes::Edit;
-use crate::marks::code;
+use crate::edit::Edit;
+use crate::marks::{code, distinct};
 use kernel::decimal::plain;
-use number_words::percentage;
+use number_words::{list, percentage};
+
+/// The trade-off of a shorter timeout. A price leaves it out if it has the errors of a stall.
+pub(crate) const SLOW_CALLS_FAIL: &str = "More of the slow calls fail.";
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Fixing {
@@ -166,4 +169,9 @@ impl Change {
             false => format!("{}: {}", self.edit, self.settings.join("; ")),
         }
     }
+}
+
+/// “timeout and circuit breaker”.
+pub fn patterns(changes: &[Change]) -> String {
+    list(&distinct(&mut changes.iter().map(|change| change.pattern.to_owned())))
 }

@@ -1,7 +1,7 @@
 //! The short form of a finding, which the terminal, Markdown and the board all show. Its texts are marked.
 
 use super::{Change, Finding, Fix, Fixing, Withheld};
-use crate::marks::{code, distinct};
+use crate::marks::{code, codes, distinct};
 use number_words::{count, duration};
 
 /// What a finding says of itself, in marked sentences.
@@ -142,7 +142,7 @@ fn steps(fix: &Fix) -> Section {
     let name =
         match changes.iter().all(|it| changes.iter().any(|line| line.edit.contains(it.pattern))) {
             true => String::new(),
-            false => capital(&crate::wording::patterns(changes)) + ".",
+            false => capital(&super::patterns(changes)) + ".",
         };
     let text = match &fix.overlap {
         Some(overlap) if changes.is_empty() => {
@@ -157,15 +157,22 @@ fn steps(fix: &Fix) -> Section {
         all if all == changes.len() => "No setting known for these edits.",
         _ => "No setting known, except where printed.",
     };
-    let item = |change: &Change| match change.settings.is_empty() && unknown.is_empty() {
-        true => (format!("{} (no setting known)", change.marked), Vec::new()),
-        false => (change.marked.clone(), change.settings.clone()),
-    };
-    let left = fix.leaves.iter().map(|key| format!(" It does not end {}.", code(key)));
+    let mut items: Vec<(String, Vec<String>)> = Vec::new();
+    for Change { marked, settings, .. } in changes {
+        let is_repeated = items.last().is_some_and(|(_, earlier)| earlier == settings);
+        items.push(match &settings[..] {
+            [] if unknown.is_empty() => (format!("{marked} (no setting known)"), Vec::new()),
+            [_, ..] if is_repeated => (format!("{marked} (the same setting)"), Vec::new()),
+            _ => (marked.clone(), settings.clone()),
+        });
+    }
+    let left = (!fix.leaves.is_empty()).then(|| {
+        format!(" It does not end {}.", codes(&mut fix.leaves.iter().map(String::as_str)))
+    });
     Section {
         label: Section::FIX,
         text,
-        items: changes.iter().map(item).collect(),
+        items,
         note: (unknown.to_owned() + &String::from_iter(left)).trim_start().to_owned(),
     }
 }
@@ -184,8 +191,7 @@ fn price(fix: &Fix) -> String {
             format!("While {part} stalls, {flow} fails {how}.")
         }),
     ];
-    // The sentence on a stall says which slow calls fail.
-    let is_told = |text: &&str| *text == crate::fixes::SLOW_CALLS_FAIL && fix.stall.is_some();
+    let is_told = |text: &&str| *text == super::SLOW_CALLS_FAIL && fix.stall.is_some();
     let trade_offs = fix.own_changes().iter().map(|it| it.trade_off).filter(|it| !is_told(it));
     let trade_offs = trade_offs.map(str::to_owned);
     let reveals = fix

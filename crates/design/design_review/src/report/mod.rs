@@ -5,7 +5,8 @@ mod fix;
 mod form;
 
 pub use capacity::{Bottleneck, Capacity, Resource};
-pub use fix::{Change, Fix, Fixing, Overlap, StallErrors, Withheld};
+pub(crate) use fix::SLOW_CALLS_FAIL;
+pub use fix::{Change, Fix, Fixing, Overlap, StallErrors, Withheld, patterns};
 pub(crate) use form::capital;
 pub use form::{Account, Section};
 

@@ -239,7 +239,8 @@ pub async fn run(trials: &Trials, baseline: &Baseline, experiment: Experiment) -
     run_beside(trials, baseline, experiment, &[], true).await
 }
 
-/// An experiment on an edited design, which still has the `known` symptoms of other findings.
+/// An experiment on an edited design, which still has the `known` symptoms of other findings. Reruns look
+/// for the cause of a new outage only if the caller `needs_cause`.
 pub async fn run_beside(
     trials: &Trials,
     baseline: &Baseline,
@@ -326,7 +327,7 @@ pub async fn run_beside(
             }
         }
     }
-    if needs_cause {
+    if needs_cause || outcome.symptoms.iter().any(|it| it.violation().is_none() && is_known(it)) {
         explain(trials, baseline, &mut outcome.symptoms, known).await;
     }
     outcome

@@ -2,7 +2,8 @@
 
 use super::generator;
 use super::harness::{Subject, read, small};
-use crate::fixes::{TABLE, applied, is_same, summarised};
+use crate::edit::{applied, is_same};
+use crate::fixes::{TABLE, summarised};
 use crate::{Change, Ending, Finding, Scope, Section, review};
 use design::Design;
 

@@ -2,16 +2,15 @@
 
 use super::account::what;
 use crate::baseline::SEED;
-use crate::marks::{code, distinct};
+use crate::marks::code;
 use crate::repair::{AddedHarm, Check, Problem, Rejection, Repair};
-use crate::report::{Change, Fix, Playback, Weakness, Withheld};
+use crate::report::{Change, Fix, Playback, Weakness, Withheld, patterns};
 use crate::symptom::{Cause, Harmed, Symptom};
 use crate::trial::Observation;
 use crate::{price, survey};
 
 use design::Design;
 use design_sim::gauges::cost;
-use number_words::list;
 
 /// The way to watch a run or search of a symptom's file.
 pub fn playback(design: &Design, symptom: &Symptom, run: &Observation) -> Playback {
@@ -67,10 +66,6 @@ pub fn playback(design: &Design, symptom: &Symptom, run: &Observation) -> Playba
         (experiment.begin(), experiment.end().min(symptom.seconds), experiment.words.clone())
     });
     Playback::Run { seed: SEED, fault, label, unit, series }
-}
-
-pub fn patterns(changes: &[Change]) -> String {
-    list(&distinct(&mut changes.iter().map(|change| change.pattern.to_owned())))
 }
 
 pub fn withheld((changes, harm): &(Vec<Change>, AddedHarm)) -> Withheld {

@@ -7,9 +7,10 @@ mod lines;
 mod premises;
 mod scope;
 
+pub use crate::report::patterns;
 pub use crate::symptom::CASES;
 pub use account::account;
-pub use figures::{fix, no_fix, patterns, playback, withheld};
+pub use figures::{fix, no_fix, playback, withheld};
 pub use findings::{harm, label, title, why};
 pub use lines::line;
 pub use premises::assumptions;
