@@ -78,9 +78,9 @@ impl Step {
             Step::Capture => "Start the capture",
             Step::Copy => "Copy the rows",
             Step::AddProxy => "Add the proxy",
-            Step::UseProxy => "Point the clients at the proxy",
+            Step::UseProxy => "Point clients at the proxy",
             Step::Switch => "Switch the proxy",
-            Step::GoDirect => "Point the clients at the new database",
+            Step::GoDirect => "Connect clients directly",
             Step::RemoveProxy => "Remove the proxy",
         }
     }
