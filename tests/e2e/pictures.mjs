@@ -50,6 +50,7 @@ async function judgedDesign(page) {
   await openLab(page, process.env.FAULTLINE_URL, "example=tickets&task=tickets", "whiteboard");
   await page.locator(".board-main > button.go").click();
   await page.locator(".board-reasons").waitFor();
+  await page.getByRole("button", { name: "Play again" }).waitFor({ timeout: 120_000 });
   await settled(page);
 }
 
