@@ -25,7 +25,7 @@ jobs:
     timeout-minutes: 120
     # No stage may be skipped, and the set-up installs browsers and servers from Debian's packages, as root.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init --shm-size 2g
     strategy:
       fail-fast: false
@@ -82,7 +82,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # The real servers run in namespaces of their own, with their own mounts and packet filters.
       options: --init --shm-size 2g --privileged
     steps:
@@ -98,7 +98,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init --shm-size 2g
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

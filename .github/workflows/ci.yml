@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 90
     # No stage may be skipped, and the set-up installs Chromium from Debian's packages, as root.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init --shm-size 2g
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

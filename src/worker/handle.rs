@@ -32,7 +32,7 @@ impl Helper {
     /// # Errors
     /// What the browser says, where the errand cannot be handed over.
     pub fn send(&self, errand: &Errand) -> Result<(), String> {
-        let bytes = postcard::to_allocvec(errand).map_err(|why| why.to_string())?;
+        let bytes = postcard::to_vec(errand).map_err(|why| why.to_string())?;
         self.0.post(&Uint8Array::from(&*bytes))
     }
 }

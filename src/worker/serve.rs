@@ -229,7 +229,7 @@ fn measure(piece: &Piece, bench: &mut Option<Bench>) {
 }
 
 fn post(reply: &Reply) {
-    let bytes = postcard::to_allocvec(reply).expect("a reply has a form in bytes");
+    let bytes = postcard::to_vec(reply).expect("a reply has a form in bytes");
     say(&Uint8Array::from(&*bytes));
 }
 

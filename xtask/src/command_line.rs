@@ -5,8 +5,8 @@ use std::num::NonZero;
 
 use anyhow::{Result, bail};
 use lexopt::prelude::*;
+use start::wasm_std;
 
-use crate::setup::StdFrom;
 use crate::test::{e2e::Selection, is_stage};
 
 /// The answer to `cargo xtask help`.
@@ -46,8 +46,6 @@ cargo xtask pictures          update the pictures in the documentation and in li
 cargo xtask film SLUG…        lay the frames of each stop of a story on one sheet; --phone for that width
 cargo xtask setup [--tests]   only install what is missing (with --tests, for `test all` too)
 cargo xtask help              print this help
-
---std-from rustup|debian      where to get Rust's standard library for wasm32, if it is missing
 ";
 
 /// One command, with what it was given.
@@ -59,19 +57,11 @@ pub enum Task {
     Setup {
         /// Whether those of all tests are wanted too.
         with_tests: bool,
-        /// Where the standard library comes from.
-        std_from: StdFrom,
     },
     /// Builds the release site.
-    Build {
-        /// Where the standard library comes from.
-        std_from: StdFrom,
-    },
+    Build,
     /// Makes the archives of a release.
-    Package {
-        /// Where the standard library comes from.
-        std_from: StdFrom,
-    },
+    Package,
     /// Runs a tool of others that builds or tests the page.
     Tool {
         /// Its program.
@@ -82,39 +72,22 @@ pub enum Task {
     /// Builds the release site and serves it. The launcher reads the options.
     Serve,
     /// Serves a development build.
-    Dev {
-        /// Where the standard library comes from.
-        std_from: StdFrom,
-    },
+    Dev,
     /// Prints what a first visit loads.
-    Size {
-        /// Where the standard library comes from.
-        std_from: StdFrom,
-    },
+    Size,
     /// Takes the pictures of the page.
-    Pictures {
-        /// Where the standard library comes from.
-        std_from: StdFrom,
-    },
+    Pictures,
     /// Films the stories of labs, or takes screenshots.
     Capture {
         /// The name of the script.
         script: &'static str,
         /// The labs or routes, and the options of the script.
         arguments: Vec<String>,
-        /// Where the standard library comes from.
-        std_from: StdFrom,
     },
     /// Runs the benchmarks.
-    Bench {
-        /// Where the standard library comes from.
-        std_from: StdFrom,
-    },
+    Bench,
     /// Runs every benchmark for a short time.
-    BenchShort {
-        /// Where the standard library comes from.
-        std_from: StdFrom,
-    },
+    BenchShort,
     /// Puts the chat under load.
     BenchChat,
     /// Judges the edge by the public suite for caches.
@@ -137,10 +110,7 @@ pub enum Task {
         script: String,
     },
     /// Measures the time to the first picture.
-    BenchPage {
-        /// Where the standard library comes from.
-        std_from: StdFrom,
-    },
+    BenchPage,
     /// Makes a lab.
     NewLab {
         /// Its name in kebab-case.
@@ -173,8 +143,6 @@ pub enum Task {
     TestPage {
         /// Which.
         selection: Selection,
-        /// Where the standard library comes from.
-        std_from: StdFrom,
     },
     /// Names the stages of the tests.
     ListStages,
@@ -182,8 +150,6 @@ pub enum Task {
     Test {
         /// The stages to run; none means those that need Rust alone.
         stages: Vec<String>,
-        /// Where the standard library comes from.
-        std_from: StdFrom,
     },
 }
 
@@ -198,12 +164,11 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
     }
     let mut parser = lexopt::Parser::from_args(args);
     let mut words: Vec<String> = Vec::new();
-    let mut std_from = StdFrom::default();
     let mut flags = Vec::new();
     let (mut seconds, mut lab) = (None, None);
     while let Some(arg) = parser.next()? {
         match arg {
-            Long("std-from") => std_from = parser.value()?.string()?.parse()?,
+            Long("std-from") => wasm_std::check_source(&parser.value()?.string()?)?,
             Long("seconds") if words.first().is_some_and(|word| word == "fuzz") => {
                 seconds = Some(parser.value()?.parse::<NonZero<u32>>()?.get());
             }
@@ -223,22 +188,22 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     match (&words[..], &flags[..]) {
         ([] | ["help"], []) => Ok(Task::Help),
-        (["setup"], []) => Ok(Task::Setup { with_tests: false, std_from }),
-        (["setup"], ["tests"]) => Ok(Task::Setup { with_tests: true, std_from }),
-        (["build"], []) => Ok(Task::Build { std_from }),
-        (["package"], []) => Ok(Task::Package { std_from }),
+        (["setup"], []) => Ok(Task::Setup { with_tests: false }),
+        (["setup"], ["tests"]) => Ok(Task::Setup { with_tests: true }),
+        (["build"], []) => Ok(Task::Build),
+        (["package"], []) => Ok(Task::Package),
         (["serve"], []) => Ok(Task::Serve),
-        (["dev"], []) => Ok(Task::Dev { std_from }),
-        (["size"], [] | ["labs"]) => Ok(Task::Size { std_from }),
+        (["dev"], []) => Ok(Task::Dev),
+        (["size"], [] | ["labs"]) => Ok(Task::Size),
         (["optimise"], []) => Ok(Task::Optimise),
-        (["pictures"], []) => Ok(Task::Pictures { std_from }),
+        (["pictures"], []) => Ok(Task::Pictures),
         (["film", slugs @ ..], [] | ["phone"]) if !slugs.is_empty() => {
             let options = flags.iter().map(|flag| format!("--{flag}"));
             let arguments = slugs.iter().map(|slug| (*slug).to_owned()).chain(options).collect();
-            Ok(Task::Capture { script: "film", arguments, std_from })
+            Ok(Task::Capture { script: "film", arguments })
         }
-        (["bench"], []) => Ok(Task::Bench { std_from }),
-        (["bench"], ["short"]) => Ok(Task::BenchShort { std_from }),
+        (["bench"], []) => Ok(Task::Bench),
+        (["bench"], ["short"]) => Ok(Task::BenchShort),
         (["bench", "chat"], []) => Ok(Task::BenchChat),
         (["cache-tests", suite], []) => Ok(Task::CacheTests { suite: (*suite).to_owned() }),
         (["bench", "edge"], []) => Ok(Task::BenchEdge),
@@ -246,7 +211,7 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
             Ok(Task::BenchReality { cases: owned(cases), record: !flags.is_empty() })
         }
         (["bench", "traces", script], []) => Ok(Task::BenchTraces { script: (*script).to_owned() }),
-        (["bench", "page"], []) => Ok(Task::BenchPage { std_from }),
+        (["bench", "page"], []) => Ok(Task::BenchPage),
         (["new-lab", slug, chapter @ ..], []) if chapter.len() < 2 => Ok(Task::NewLab {
             slug: (*slug).to_owned(),
             chapter: chapter.first().map(|chapter| (*chapter).to_owned()),
@@ -259,18 +224,18 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
         }),
         (["notices"], []) => Ok(Task::Update { kinds: owned(&words) }),
         (["update", kinds @ ..], []) => Ok(Task::Update { kinds: owned(kinds) }),
-        (["check"], []) => Ok(Task::Test { stages: owned(&words), std_from }),
+        (["check"], []) => Ok(Task::Test { stages: owned(&words) }),
         (["screenshot", routes @ ..], []) if !routes.is_empty() => {
-            Ok(Task::Capture { script: "screenshot", arguments: owned(routes), std_from })
+            Ok(Task::Capture { script: "screenshot", arguments: owned(routes) })
         }
         (["test", "e2e", files @ ..], [] | ["release"])
             if lab.is_some() || !files.iter().all(|word| is_stage(word)) =>
         {
             let selection = Selection { files: owned(files), lab, is_release: !flags.is_empty() };
-            Ok(Task::TestPage { selection, std_from })
+            Ok(Task::TestPage { selection })
         }
         (["test"], ["list"]) => Ok(Task::ListStages),
-        (["test", stages @ ..], []) => Ok(Task::Test { stages: owned(stages), std_from }),
+        (["test", stages @ ..], []) => Ok(Task::Test { stages: owned(stages) }),
         (words, flags) => {
             let flags = flags.iter().map(|flag| format!(" --{flag}"));
             bail!(
@@ -303,10 +268,7 @@ mod tests {
 
     #[test]
     fn stages_are_kept_in_the_order_typed() {
-        let expected = Task::Test {
-            stages: vec!["fmt".to_owned(), "unit".to_owned()],
-            std_from: StdFrom::Debian,
-        };
+        let expected = Task::Test { stages: vec!["fmt".to_owned(), "unit".to_owned()] };
         assert_eq!(parsed("test fmt --std-from debian unit").unwrap(), expected);
     }
 
@@ -320,7 +282,7 @@ mod tests {
     #[test]
     fn a_film_gets_its_labs_and_its_width() {
         let arguments = ["cdn:2", "chat", "--phone"].map(str::to_owned).to_vec();
-        let expected = Task::Capture { script: "film", arguments, std_from: StdFrom::default() };
+        let expected = Task::Capture { script: "film", arguments };
         assert_eq!(parsed("film cdn:2 --phone chat").unwrap(), expected);
     }
 
@@ -331,7 +293,7 @@ mod tests {
             lab: Some("cdn".to_owned()),
             is_release: false,
         };
-        let expected = Task::TestPage { selection, std_from: StdFrom::default() };
+        let expected = Task::TestPage { selection };
         assert_eq!(parsed("test e2e all_labs --lab cdn").unwrap(), expected);
         for line in ["test e2e", "test e2e size"] {
             assert!(matches!(parsed(line).unwrap(), Task::Test { .. }), "{line}");

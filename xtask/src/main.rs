@@ -41,30 +41,27 @@ fn work() -> Result<ExitCode> {
     let project = project::Project::locate()?;
     match command_line::parse(std::env::args_os().skip(1))? {
         Task::Help => print!("{}", command_line::HELP),
-        Task::Setup { with_tests, std_from } => {
+        Task::Setup { with_tests } => {
             let needs = if with_tests { test::all_needs() } else { Need::SITE.to_vec() };
-            setup::ensure(&project, &needs, std_from)?;
+            setup::ensure(&project, &needs)?;
             println!("Everything is set up.");
         }
-        Task::Build { std_from } => {
-            let tools = setup::ensure(&project, Need::SITE, std_from)?;
+        Task::Build => {
+            let tools = setup::ensure(&project, Need::SITE)?;
             site::for_host(&project, &tools)?;
         }
-        Task::Package { std_from } => {
-            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
+        Task::Package => {
+            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM)?;
             package::package(&project, &tools)?;
         }
         Task::Serve => {
             return start::serve::serve(&project, &Vec::from_iter(std::env::args_os().skip(2)));
         }
         Task::Optimise => {
-            site::release(
-                &project,
-                &setup::ensure(&project, Need::SITE, setup::StdFrom::default())?,
-            )?;
+            site::release(&project, &setup::ensure(&project, Need::SITE)?)?;
         }
-        Task::Dev { std_from } => {
-            let tools = setup::ensure(&project, &Need::with_page_tool(Need::Trunk), std_from)?;
+        Task::Dev => {
+            let tools = setup::ensure(&project, &Need::with_page_tool(Need::Trunk))?;
             dev::dev(&project, &tools)?;
         }
         Task::Tool { name, mut arguments } => {
@@ -72,34 +69,33 @@ fn work() -> Result<ExitCode> {
             if tool == Need::WasmPack {
                 setup::ensure_drivers(&project, &mut arguments)?;
             }
-            let tools =
-                setup::ensure(&project, &Need::with_page_tool(tool), setup::StdFrom::default())?;
+            let tools = setup::ensure(&project, &Need::with_page_tool(tool))?;
             // Trunk would read the usual value of this as a malformed flag.
             run::run(tools.web_command(name).args(arguments).env_remove("NO_COLOR"))?;
         }
-        Task::Size { std_from } => {
-            let tools = setup::ensure(&project, Need::SITE, std_from)?;
+        Task::Size => {
+            let tools = setup::ensure(&project, Need::SITE)?;
             site::release(&project, &tools)?;
             size::check_in_detail(&project)?;
         }
-        Task::Pictures { std_from } => {
-            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
+        Task::Pictures => {
+            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM)?;
             pictures::take(&project, &tools)?;
         }
-        Task::Capture { script, arguments, std_from } => {
-            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
+        Task::Capture { script, arguments } => {
+            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM)?;
             pictures::capture(&project, &tools, script, &arguments)?;
         }
-        Task::Bench { std_from } => {
-            let tools = setup::ensure(&project, Need::SITE, std_from)?;
+        Task::Bench => {
+            let tools = setup::ensure(&project, Need::SITE)?;
             bench::compare(&project, &tools, bench::Length::Whole)?;
         }
-        Task::BenchShort { std_from } => {
-            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
+        Task::BenchShort => {
+            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM)?;
             bench::short::all(&project, &tools)?;
         }
-        Task::BenchPage { std_from } => {
-            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
+        Task::BenchPage => {
+            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM)?;
             pictures::time_first(&project, &tools, bench::Length::Whole)?;
         }
         Task::BenchChat => bench::chat(&project)?,
@@ -114,8 +110,8 @@ fn work() -> Result<ExitCode> {
         Task::Update { kinds } => {
             test::update::update(&project, &with_node(&project)?, &kinds)?;
         }
-        Task::TestPage { selection, std_from } => {
-            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
+        Task::TestPage { selection } => {
+            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM)?;
             if !test::e2e::selected(&project, &tools, &selection)? {
                 return Ok(ExitCode::FAILURE);
             }
@@ -126,8 +122,8 @@ fn work() -> Result<ExitCode> {
                 return Ok(ExitCode::FAILURE);
             }
         }
-        Task::Test { stages, std_from } => {
-            if !test::test(&project, &stages, std_from)? {
+        Task::Test { stages } => {
+            if !test::test(&project, &stages)? {
                 return Ok(ExitCode::FAILURE);
             }
         }
@@ -136,5 +132,5 @@ fn work() -> Result<ExitCode> {
 }
 
 fn with_node(project: &project::Project) -> Result<setup::Toolbox> {
-    setup::ensure(project, &[Need::Node(Packages::Shipped)], setup::StdFrom::default())
+    setup::ensure(project, &[Need::Node(Packages::Shipped)])
 }

@@ -44,7 +44,7 @@ const IN_ENGINE: [[&str; 4]; 2] = [
     ],
 ];
 /// The package for which that list was made.
-const ENGINE: (&str, &str) = (npm_packages::ENGINE, "3.7.1");
+const ENGINE: (&str, &str) = (npm_packages::ENGINE, "3.8.0");
 
 /// Other people's work that is passed on.
 struct Notice {

@@ -67,7 +67,7 @@ fn script(tools: &Toolbox, name: &str) -> Command {
 /// Serves a site to a script that drives Chromium.
 fn drive(project: &Project, tools: &Toolbox, site: &Path, mut node: Command) -> Result<()> {
     if !tools.has_node_packages() {
-        bail!("the pictures need Node 20.11 or later, with the packages of package.json");
+        bail!("the pictures need Node 26 or later, with the packages of package.json");
     }
     let (chromium, _) = tools.chromium().context("the pictures need Chromium with chromedriver")?;
     let program = companion::for_browser(project)?;

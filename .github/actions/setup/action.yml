@@ -1,12 +1,12 @@
 name: setup
-description: Adds what `cargo xtask` needs to the container rust:1.95-bookworm, or to a runner with Windows or macOS. The checkout comes first.
+description: Adds what `cargo xtask` needs to the container rust:1.100-bookworm, or to a runner with Windows or macOS. The checkout comes first.
 
 runs:
   using: composite
   steps:
     - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
       with:
-        node-version: 20
+        node-version: 26
     - name: Trust the checkout
       shell: bash
       run: |
@@ -16,8 +16,8 @@ runs:
       if: runner.os != 'Linux'
       shell: bash
       run: |
-        rustup toolchain install 1.95 --profile minimal --no-self-update
-        rustup default 1.95
+        rustup toolchain install 1.100 --profile minimal --no-self-update
+        rustup default 1.100
     - name: Get micromamba, which installs MySQL and the tools
       if: runner.os == 'Linux'
       shell: bash

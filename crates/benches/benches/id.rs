@@ -13,7 +13,7 @@
 
 use ferroid::generator::AtomicSnowflakeGenerator;
 use ferroid::id::SnowflakeTwitterId;
-use ferroid::time::{MonotonicClock, TWITTER_EPOCH, TimeSource};
+use ferroid::time::{CachedClock, TWITTER_EPOCH, TimeSource};
 use ids::id::{Clock, ClockBack, Generator, SystemClock};
 use ids::layout::TWITTER;
 use ids::places::{RuntimeLayout, Shape, Twitter};
@@ -112,7 +112,12 @@ fn ours(threads: u64, ids: u64, shape: impl Shape + Sync, clock: impl Clock + Sy
 }
 
 /// `wait` is what its documentation has between two tries.
-fn ferroid<T: TimeSource<u64> + Sync>(threads: u64, ids: u64, time: T, wait: fn(u64)) -> Taken {
+fn ferroid<T: TimeSource<u64> + Sync>(
+    threads: u64,
+    ids: u64,
+    time: T,
+    wait: fn(Duration),
+) -> Taken {
     let generator = AtomicSnowflakeGenerator::<SnowflakeTwitterId, T>::new(1, time);
     race(threads, ids, || generator.next_id(wait).to_raw())
 }
@@ -149,7 +154,7 @@ const FREE: [Peer; 4] = [
 const REAL: [Peer; 4] = [
     ("faultline", |threads, ids| ours(threads, ids, Twitter::default(), SystemClock)),
     ("ferroid", |threads, ids| {
-        ferroid(threads, ids, MonotonicClock::<1>::with_epoch(TWITTER_EPOCH), |_| {
+        ferroid(threads, ids, CachedClock::<1>::with_epoch(TWITTER_EPOCH), |_| {
             thread::yield_now();
         })
     }),

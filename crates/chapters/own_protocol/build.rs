@@ -18,7 +18,7 @@ use std::{env, fs};
 use wasm_encoder::reencode::{self, Reencode, utils};
 use wasm_encoder::{
     BlockType, CodeSection, ConstExpr, ExportKind, ExportSection, Function, GlobalSection,
-    GlobalType, MemArg, MemoryType, Module, ValType,
+    GlobalType, MemArg, MemArgTarget, MemoryType, Module, ValType,
 };
 use wasmparser::{FuncType, FunctionBody, Operator, Parser, Payload};
 
@@ -112,7 +112,9 @@ impl Counters {
     /// The body of all host functions, whose fourth parameter is `argv`. The first and the third serve as variables.
     fn host_function(&self) -> Function {
         let mut code = Function::new([]);
-        let (entry, address, at) = (0, 2, |offset| MemArg { offset, align: 0, memory_index: 0 });
+        let (entry, address) = (0, 2);
+        let at =
+            |offset| MemArg { offset, align: 0, target: MemArgTarget::Memory(0), ordering: None };
         Self::add(&mut code, self.fuel, -HOST_FUEL);
         code.instructions().global_get(self.watch).local_set(entry).loop_(BlockType::Empty);
         code.instructions()

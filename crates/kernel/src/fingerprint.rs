@@ -145,13 +145,11 @@ impl Hasher for Fingerprint {
             // No value is mixed by this factor, so none can be mistaken for a gap.
             (self.hash, self.word) = (fold(self.hash ^ self.word, START), NO_BITS);
         }
-        let mut chunks = bytes.chunks_exact(8);
-        for chunk in &mut chunks {
-            let mut word = [0; 8];
-            word.copy_from_slice(chunk);
-            self.push_wide(u64::from_le_bytes(word));
+        let (words, rest) = bytes.as_chunks();
+        for word in words {
+            self.push_wide(u64::from_le_bytes(*word));
         }
-        for byte in chunks.remainder() {
+        for byte in rest {
             self.push(8, u64::from(*byte));
         }
     }

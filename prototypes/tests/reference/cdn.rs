@@ -58,7 +58,9 @@ const BRIEF: usize = PAGES.len() - 1;
 fn headers(lines: &str) -> HeaderMap {
     let pairs = lines.lines().map(|line| line.split_once(": ").unwrap());
     pairs
-        .map(|(name, value)| (name.parse::<HeaderName>().unwrap(), value.parse().unwrap()))
+        .map(|(name, value)| {
+            (name.parse::<HeaderName>().unwrap(), value.as_bytes().try_into().unwrap())
+        })
         .collect()
 }
 

@@ -58,7 +58,7 @@ Do one of these, and run the same command again:
     eprintln!(
         "The lab “Your own protocol” needs two packages from npm, and {why}.
 Do one of these, and run the same command again:
-  - Install Node.js with npm. On Debian: sudo apt-get install npm
+  - Install Node.js 26 with npm.
   - Without root: get the package nodejs from conda-forge, and put its programs on the PATH.
   - Set {WITHOUT}=1 to go without. That lab then runs no script, and all others work."
     );

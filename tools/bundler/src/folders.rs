@@ -82,7 +82,9 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let target = folder.path().join("elsewhere");
         let platform = format!("{}-unknown-linux-gnu", env::consts::ARCH);
-        for (platform, program) in [(None, "start"), (Some(platform), "deps/prototypes-1")] {
+        for (platform, program) in
+            [(None, "start"), (Some(platform), "build/app/1/out/prototypes-1")]
+        {
             let profile = target.join(platform.as_deref().unwrap_or_default()).join("debug");
             fs::create_dir_all(&profile).unwrap();
             fs::write(profile.join(".cargo-lock"), "").unwrap();

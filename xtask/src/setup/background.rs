@@ -5,7 +5,7 @@ use std::thread::Scope;
 
 use anyhow::Result;
 
-use super::{Need, StdFrom, announcement, apt};
+use super::{Need, announcement, apt};
 use crate::parts::timed;
 use crate::project::Project;
 use crate::run;
@@ -25,11 +25,10 @@ impl Background {
         scope: &'scope Scope<'scope, 'env>,
         project: &'env Project,
         needs: &[Need],
-        std_from: StdFrom,
     ) -> Result<Self> {
         let (mut ended, mut left) = (Vec::new(), Vec::new());
         for &need in needs {
-            match need.missing(project, std_from)? {
+            match need.missing(project)? {
                 steps if steps.is_empty() => ended.push((need, None)),
                 steps => left.push((need, steps)),
             }

@@ -40,9 +40,9 @@ enum How {
 }
 
 impl Tool {
-    /// The last version whose compiler is no newer than ours.
+    /// Builds and serves the page for `cargo xtask dev`.
     pub fn trunk() -> Self {
-        Self::new("trunk", "trunk", "0.21.14")
+        Self::new("trunk", "trunk", "0.22.1")
     }
 
     /// Runs the page's tests from the page's own folder, as people know it.

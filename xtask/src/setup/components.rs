@@ -1,7 +1,9 @@
-//! The compiler's companions: a toolchain installed in rustup's minimal profile has neither.
+//! What rustup adds to a minimal toolchain: rustfmt, clippy and the standard library for wasm32.
 
 use std::process::Command;
 use std::time::Duration;
+
+use start::wasm_std;
 
 use super::Missing;
 use crate::run;
@@ -21,6 +23,16 @@ pub fn missing(component: &'static str, subcommand: &str) -> Option<Missing<'sta
             run::run_within(Command::new("rustup").args(["component", "add", component]), LIMIT)
         }),
         optional: true,
+    })
+}
+
+/// The step that gets the standard library for wasm32, unless it is there.
+pub fn missing_wasm_std() -> Option<Missing<'static>> {
+    (!wasm_std::is_installed()).then(|| Missing {
+        plan: format!("Rust's standard library for {}, by `rustup target add`.", wasm_std::TARGET),
+        as_root: Vec::new(),
+        install: Box::new(wasm_std::install),
+        optional: false,
     })
 }
 

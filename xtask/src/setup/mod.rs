@@ -15,7 +15,6 @@ mod python;
 pub mod reality;
 mod servers;
 mod toolbox;
-mod wasm_std;
 
 use anyhow::Result;
 
@@ -27,8 +26,8 @@ pub use drivers::ensure as ensure_drivers;
 pub use node::Packages;
 pub use python::with_packages as python;
 pub use servers::{peer_of_chat, peers_of_edge};
+pub use start::wasm_std::TARGET as WASM_TARGET;
 pub use toolbox::Toolbox;
-pub use wasm_std::{StdFrom, TARGET as WASM_TARGET};
 
 use crate::parts::timed;
 use crate::project::Project;
@@ -72,9 +71,9 @@ impl Need {
     }
 
     /// The steps that get it; none where it is here.
-    fn missing(self, project: &Project, std_from: StdFrom) -> Result<Vec<Missing<'_>>> {
+    fn missing(self, project: &Project) -> Result<Vec<Missing<'_>>> {
         let steps = match self {
-            Need::WasmStd => [wasm_std::missing(project, std_from), None],
+            Need::WasmStd => [components::missing_wasm_std(), None],
             Need::Node(packages) => return node::missing(project, packages),
             Need::WasmBindgen => [Tool::wasm_bindgen(project)?.missing(project, false), None],
             Need::Trunk => [Tool::trunk().missing(project, false), None],
@@ -114,13 +113,13 @@ impl Missing<'_> {
 }
 
 /// Makes sure that the tools are there and returns them. Prints nothing where nothing is missing.
-pub fn ensure(project: &Project, needs: &[Need], std_from: StdFrom) -> Result<Toolbox> {
+pub fn ensure(project: &Project, needs: &[Need]) -> Result<Toolbox> {
     let mut missing = Vec::new();
     for need in needs {
-        missing.extend(need.missing(project, std_from)?);
+        missing.extend(need.missing(project)?);
     }
     install(&missing)?;
-    Toolbox::gather(project, std_from)
+    Toolbox::gather(project)
 }
 
 fn install(missing: &[Missing<'_>]) -> Result<()> {

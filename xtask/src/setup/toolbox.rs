@@ -1,4 +1,4 @@
-//! What the set-up has gathered: commands that find the right tools and the right compiler.
+//! What the set-up has gathered: commands that find the right tools.
 
 use std::env;
 use std::ffi::{OsStr, OsString};
@@ -6,31 +6,28 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::{Context, Result};
+use start::wasm_std;
 
-use super::wasm_std::{self, StdFrom, Toolchain};
 use super::{browsers, cargo_tools, node, servers};
-use crate::project::{self, Project};
+use crate::project::Project;
 
 /// The tools of this machine.
 #[derive(Debug, Clone)]
 pub struct Toolbox {
     path: OsString,
-    toolchain: Toolchain,
     root: PathBuf,
     node_packages: bool,
 }
 
 impl Toolbox {
     /// Gathers what is here.
-    pub fn gather(project: &Project, std_from: StdFrom) -> Result<Self> {
-        let toolchain = wasm_std::present(std_from).flatten();
+    pub fn gather(project: &Project) -> Result<Self> {
         let mut folders = cargo_tools::folders(project)?;
         folders.push(project.node_bin());
         folders.extend(project.node());
         folders.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
         Ok(Self {
             path: env::join_paths(folders).context("a folder on the PATH cannot be joined")?,
-            toolchain,
             root: project.root.clone(),
             node_packages: node::Packages::All.are_here(project)?,
         })
@@ -47,23 +44,13 @@ impl Toolbox {
     /// A command that compiles for wasm32.
     pub fn web_command(&self, program: impl AsRef<OsStr>) -> Command {
         let mut command = self.command(program);
-        wasm_std::select(&mut command, self.toolchain);
+        wasm_std::clear_rustflags(&mut command);
         command
     }
 
     /// Where a program is, in the cache or on the PATH.
     pub fn find(&self, program: impl AsRef<OsStr>) -> Option<PathBuf> {
         which::which_in(program, Some(&self.path), &self.root).ok()
-    }
-
-    /// The version of Rust that the lints of the page are written for.
-    pub fn pinned_for_web(&self) -> &'static str {
-        if self.toolchain.is_some() { wasm_std::DEBIAN_VERSION } else { project::PINNED_RUST }
-    }
-
-    /// Whether clippy is there for the compiler of the page.
-    pub fn has_web_clippy(&self) -> bool {
-        wasm_std::has_clippy(self.toolchain)
     }
 
     /// Whether the packages of `package.json` are installed, and Node to run them.

@@ -160,7 +160,7 @@ pub fn selected(project: &Project, tools: &Toolbox, selection: &Selection) -> Re
 
 /// Node's test runner, with the browsers. The error says what is missing.
 fn node(tools: &Toolbox) -> Result<Command> {
-    ensure!(tools.has_node_packages(), "no Node 20.11 or later with the packages of package.json");
+    ensure!(tools.has_node_packages(), "no Node 26 or later with the packages of package.json");
     let mut node = tools.command("node");
     node.args(["--test", "--test-reporter=spec"])
         // One batch more than there are cores, because each waits at times.
@@ -184,7 +184,7 @@ fn drive(mut node: Command, site: &Path, program: PathBuf) -> Result<Counts> {
     cases(node.env("FAULTLINE_URL", companion.url()), count::in_node_output)
 }
 
-/// The file of a name, or else all whose names begin so. Node 20 takes no patterns.
+/// The file of a name, or else all whose names begin so.
 fn files(project: &Project, wanted: &str) -> Result<Vec<String>> {
     let name = |path: &Path| path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let (folder, start) = (project.root.join(END_TO_END), name(wanted.as_ref()));

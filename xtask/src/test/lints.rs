@@ -24,11 +24,8 @@ const WITH_WASM_CODE: &str = "own_protocol";
 
 /// The end of a stage that needs the pinned Rust, if this is another one.
 pub fn on_other_rust(context: &Context<'_>) -> Result<Option<Outcome>> {
-    on_other(&mut context.tools.command("rustc"), PINNED_RUST)
-}
-
-fn on_other(rustc: &mut Command, pinned: &str) -> Result<Option<Outcome>> {
-    let Some(why) = difference(&run::read(rustc.arg("--version"))?, pinned) else {
+    let version = run::read(context.tools.command("rustc").arg("--version"))?;
+    let Some(why) = difference(&version, PINNED_RUST) else {
         return Ok(None);
     };
     if is_ci() {
@@ -124,12 +121,11 @@ pub fn reuse_clippy(context: &Context<'_>, cargo: &mut Command) -> Result<()> {
 /// Clippy for the models, and for the code that only a browser gets.
 pub fn clippy_wasm32(context: &Context<'_>) -> Result<Outcome> {
     let tools = context.tools;
-    if let Some(skipped) = on_other(&mut tools.web_command("rustc"), tools.pinned_for_web())? {
+    if let Some(skipped) = on_other_rust(context)? {
         return Ok(skipped);
     }
-    if !tools.has_web_clippy() {
-        let reason = "the toolchain that compiles for wasm32 has no clippy";
-        return Ok(Outcome::Skipped(reason.to_owned()));
+    if !setup::cargo_brings("clippy") {
+        return Ok(Outcome::Skipped("this toolchain has no clippy".to_owned()));
     }
     // Without their views the labs are models, and must compile alone.
     run::run(models(context, Toolbox::web_command)?.args([
@@ -178,10 +174,11 @@ mod tests {
 
     #[test]
     fn each_version_but_the_pinned_one_is_named() {
-        assert_eq!(difference("rustc 1.95.1 (59807616e 2026-04-14)", "1.95"), None);
-        for other in ["1.96.0", "1.950.0", "1.95.0-nightly"] {
-            let why = difference(&format!("rustc {other} (e50aa6fba 2026-05-19)"), "1.95").unwrap();
-            assert!(why.ends_with(&format!("on Rust 1.95, and this is Rust {other}")), "{why}");
+        assert_eq!(difference("rustc 1.100.1 (20ddd0171 2026-11-25)", "1.100"), None);
+        for other in ["1.101.0", "1.1000.0", "1.100.0-nightly"] {
+            let why =
+                difference(&format!("rustc {other} (e50aa6fba 2026-05-19)"), "1.100").unwrap();
+            assert!(why.ends_with(&format!("on Rust 1.100, and this is Rust {other}")), "{why}");
         }
     }
 }

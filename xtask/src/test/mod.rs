@@ -35,7 +35,7 @@ pub use stages::{all_needs, is_stage};
 use subset::Subset;
 
 use crate::project::Project;
-use crate::setup::{Background, Need, Packages, StdFrom, Toolbox};
+use crate::setup::{Background, Need, Packages, Toolbox};
 use crate::{parts, run, site};
 
 /// What a stage may use.
@@ -102,13 +102,13 @@ pub fn list() {
 }
 
 /// Runs the named stages, or those that need Rust alone; the answer is whether nothing failed.
-pub fn test(project: &Project, names: &[String], std_from: StdFrom) -> Result<bool> {
+pub fn test(project: &Project, names: &[String]) -> Result<bool> {
     let stages = stages::chosen(names)?;
     let start = Instant::now();
     let shared = Shared { subset: Subset::named(project, names)?, ..Shared::default() };
     let done = thread::scope(|scope| {
-        let setup = Background::start(scope, project, &stages::needs(&stages), std_from)?;
-        run_stages(scope, project, &shared, &stages, setup, std_from)
+        let setup = Background::start(scope, project, &stages::needs(&stages))?;
+        run_stages(scope, project, &shared, &stages, setup)
     })?;
     let is_first = stages::group(names) == Some(Group::First);
     let mut total = Counts::default();
@@ -140,7 +140,6 @@ fn run_stages<'scope, 'env>(
     shared: &'env Shared,
     stages: &[&'static Stage],
     mut setup: Background,
-    std_from: StdFrom,
 ) -> Result<Vec<Done>> {
     // npm replaces `node_modules`, which builds read.
     let node = [Need::Node(Packages::All)];
@@ -154,7 +153,7 @@ fn run_stages<'scope, 'env>(
         println!("\n== [{}/{}] {name}: {about}", index + 1, stages.len());
         let lack = parts::timed("wait for the set-up", || setup.wait_for(needs));
         let can_release = wants_release && setup.has_ended(Need::SITE);
-        let tools = Toolbox::gather(project, std_from)?;
+        let tools = Toolbox::gather(project)?;
         if can_release && setup.wait_for(Need::SITE).is_none() {
             _released_page = site::compile_ahead(project, &tools)?;
             wants_release = false;

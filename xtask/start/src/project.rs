@@ -12,7 +12,7 @@ use bundler::Output;
 pub const PINNED_RUST: &str = env!("CARGO_PKG_RUST_VERSION");
 
 /// The Node that is installed where a machine has no npm.
-pub const NODE_VERSION: &str = "22";
+pub const NODE_VERSION: &str = "26";
 
 /// The folders that the commands work in.
 #[derive(Debug, Clone)]

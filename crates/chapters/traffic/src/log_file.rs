@@ -58,7 +58,7 @@ async fn stream(
 /// error. But logs that were packed one by one and then put together have many.
 enum Intake<'a> {
     Plain(&'a mut Reader),
-    Packed(MultiGzDecoder<Lines<'a>>),
+    Packed(Box<MultiGzDecoder<Lines<'a>>>),
 }
 
 /// The unpacked text on its way to the reader.
@@ -79,7 +79,7 @@ impl<'a> Intake<'a> {
     /// For a file that begins with these two bytes.
     fn new(head: &[u8], reader: &'a mut Reader) -> Intake<'a> {
         if head == MAGIC {
-            Intake::Packed(MultiGzDecoder::new(Lines(reader)))
+            Intake::Packed(Box::new(MultiGzDecoder::new(Lines(reader))))
         } else {
             Intake::Plain(reader)
         }

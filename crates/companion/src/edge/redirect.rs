@@ -19,7 +19,7 @@ pub fn rewrite(answer: &mut HeaderMap, origin: Base<'_>, site: Base<'_>) {
         let address = text.trim_start_matches(is_before);
         let before = &text[..text.len() - address.len()];
         if let Some(moved) = moved(address, origin, site)
-            && let Ok(moved) = HeaderValue::try_from([before, &moved].concat())
+            && let Ok(moved) = HeaderValue::from_bytes([before, &moved].concat().as_bytes())
         {
             *value = moved;
         }
@@ -69,5 +69,13 @@ mod tests {
             let moved = moved(address, ("http", origin), (scheme, "edge"));
             assert_eq!(moved.as_deref(), wanted, "{address}");
         }
+    }
+
+    #[test]
+    fn an_address_in_utf_8_is_rewritten_too() {
+        let location = HeaderValue::from_bytes("http://app/menü".as_bytes()).unwrap();
+        let mut answer = HeaderMap::from_iter([(header::LOCATION, location)]);
+        rewrite(&mut answer, ("http", "app"), ("http", "edge"));
+        assert_eq!(answer[header::LOCATION], "http://edge/menü");
     }
 }

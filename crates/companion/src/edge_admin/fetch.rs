@@ -116,7 +116,8 @@ fn parse_query(query: &str) -> Option<axum::http::Request<()>> {
             "field" if request.headers().len() < FIELDS_MAX => {
                 let (name, value) = value.split_once(':')?;
                 let name = HeaderName::from_bytes(name.trim().as_bytes()).ok()?;
-                request.headers_mut().append(name, HeaderValue::from_str(value.trim()).ok()?);
+                let value = HeaderValue::from_bytes(value.trim().as_bytes()).ok()?;
+                request.headers_mut().append(name, value);
             }
             _ => return None,
         }
@@ -148,6 +149,7 @@ mod tests {
         assert_eq!(request.uri(), "/a?b&c");
         assert_eq!(request.headers()["accept-language"], "fr");
         assert_eq!(request.headers()["range"], "bytes=0-3");
+        assert_eq!(parse_query("path=/&field=dish:cr%C3%AApe").unwrap().headers()["dish"], "crêpe");
     }
 
     #[test]

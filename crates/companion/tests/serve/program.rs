@@ -8,9 +8,8 @@ use std::process::{Child, ChildStderr, Command, Output, Stdio};
 use super::client::{ask, get};
 use super::fixture::Folder;
 
-/// Cargo's variable for this path has a hyphen, so the shell of `xtask/models-rustc` drops it.
 pub fn path() -> PathBuf {
-    std::env::current_exe().unwrap().parent().unwrap().with_file_name("faultline-companion")
+    env!("CARGO_BIN_EXE_faultline-companion").into()
 }
 
 fn companion(arguments: &[&str]) -> Command {

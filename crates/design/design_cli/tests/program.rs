@@ -3,15 +3,15 @@
 use std::path::Path;
 use std::process::Command;
 
+const PROGRAM: &str = env!("CARGO_BIN_EXE_faultline-design");
+
 /// The exit code, output and errors of a command line, in the root of the repository.
 fn run(line: &str) -> (i32, String, String) {
     run_in(Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../..")), line)
 }
 
 fn run_in(folder: &Path, line: &str) -> (i32, String, String) {
-    // Cargo's variable for this path has a hyphen, so the shell of `xtask/models-rustc` drops it.
-    let test = std::env::current_exe().unwrap();
-    let mut program = Command::new(test.parent().unwrap().with_file_name("faultline-design"));
+    let mut program = Command::new(PROGRAM);
     program.current_dir(folder).env_remove("FAULTLINE_BASE_URL");
     let done = program.args(line.split_whitespace()).output().unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
@@ -77,15 +77,14 @@ const SITE: &str = "components.api = { kind = 'service', cores = 1 }\nendpoints.
 /// The scripts of the example workflow, in a repository of two commits.
 #[cfg(unix)]
 mod workflow {
-    use std::process::Command;
+    use super::*;
 
     /// The exit code, and all that is printed or written for GitHub.
     fn step(name: &str, before: &str) -> (i32, String) {
         let workflow = include_str!("../../../../examples/design-review.yml");
         let step = workflow.split_once(&format!("- name: {name}\n")).unwrap().1;
         let script = step.split_once("run: |\n").unwrap().1.split("\n\n").next().unwrap();
-        let programs =
-            std::env::current_exe().unwrap().ancestors().nth(2).unwrap().display().to_string();
+        let programs = Path::new(PROGRAM).parent().unwrap().display();
         let folder = tempfile::tempdir().unwrap();
         let output = folder.path().join("output");
         let done = Command::new("bash")
@@ -106,7 +105,7 @@ mod workflow {
             "git add . && git -c user.name=test -c user.email=test@example.org commit -qm change";
         format!(
             "git init -q work; cd work; mkdir designs; echo \"{}\" > designs/a.toml; {base}; {commit}; {change}; {commit}",
-            super::SITE
+            SITE
         )
     }
 
@@ -125,7 +124,7 @@ mod workflow {
             (&slip, &repair, 0, "The baseline cannot be used"),
             (
                 &edit("/flows/d"),
-                &format!("echo \"{}\" > designs/a.toml", super::SITE),
+                &format!("echo \"{}\" > designs/a.toml", SITE),
                 1,
                 "cannot be used",
             ),

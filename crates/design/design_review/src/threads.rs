@@ -62,7 +62,7 @@ pub fn fix_all(
                     && !taken_back.contains(&finding.id)
             })?;
             let is_allowed = applied.len() + taken_back.len() < FIXES_MAX;
-            Some((first.fix.found()?.design.clone(), first)).filter(|_| is_allowed)
+            is_allowed.then_some((first.fix.found()?.design.clone(), first))
         };
         let mut is_stopped = false;
         runners.run_until(&mut review, &mut |review| {

@@ -179,7 +179,9 @@ bounded!(
         most: 64,
         takes: "letters a to z, digits, - and _",
         clean: str::to_owned,
-        first_refused: |key| key.chars().find(|c| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_')),
+        first_refused: |key| key
+            .chars()
+            .find(|c| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_')),
         is_secret: true,
     }
 );

@@ -219,7 +219,7 @@ impl Drawing {
     /// The same with the title of the axis, for a reader who does not see the chart.
     pub fn describe(&self, at: At) -> String {
         let Some(place) = self.places.get(at.1) else { return self.name(at) };
-        let label = Some(self.curves[at.0].label).filter(|_| self.curves.len() > 1);
+        let label = (self.curves.len() > 1).then_some(self.curves[at.0].label);
         let label = label.map(|label| [label, "; "].concat()).unwrap_or_default();
         [&label, &self.across, ": ", place].concat()
     }

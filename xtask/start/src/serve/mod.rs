@@ -7,7 +7,6 @@ mod host;
 mod options;
 mod served;
 mod steps;
-mod toolchain;
 
 use std::env;
 use std::ffi::{OsStr, OsString};
@@ -21,8 +20,7 @@ use bundler::Build;
 
 use crate::project::{self, Project};
 use crate::site::{self, Inputs};
-use crate::wasm_std::{self, Toolchain};
-use crate::{commands, run};
+use crate::{commands, run, wasm_std};
 use host::Host;
 use options::Options;
 use served::Served;
@@ -114,15 +112,17 @@ fn local(mut address: SocketAddr) -> SocketAddr {
 
 struct Builder<'a> {
     project: &'a Project,
-    toolchain: Toolchain,
     declines_npm: bool,
     served: Served,
 }
 
 impl<'a> Builder<'a> {
     fn new(project: &'a Project, options: &Options, served: Served) -> Result<Self> {
-        let toolchain = toolchain::find(project, options)?;
-        Ok(Self { project, toolchain, declines_npm: options.declines_npm, served })
+        if !wasm_std::is_installed() {
+            println!("Rust's standard library for {} is missing.", wasm_std::TARGET);
+            wasm_std::install()?;
+        }
+        Ok(Self { project, declines_npm: options.declines_npm, served })
     }
 
     /// The first labs come alone only where all labs were never built.
@@ -196,7 +196,7 @@ impl<'a> Builder<'a> {
 
     fn web_tool(&self, program: &OsStr) -> Command {
         let mut command = self.tool(program);
-        wasm_std::select(&mut command, self.toolchain);
+        wasm_std::clear_rustflags(&mut command);
         command
     }
 }

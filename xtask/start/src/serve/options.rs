@@ -5,7 +5,7 @@ use std::ffi::OsString;
 
 use anyhow::{Context, Result, bail, ensure};
 
-use crate::wasm_std::StdFrom;
+use crate::wasm_std;
 
 pub const HELP: &str = "\
 cargo run                  build the playground step by step, and serve it at http://127.0.0.1:3000/
@@ -16,8 +16,6 @@ cargo run -- OPTION…
 --origin URL               put the caching proxy before this site (FAULTLINE_ORIGIN)
 --allow-origin URL         let the page at this address use chat and proxy, as under a host name
                            (FAULTLINE_ALLOW_ORIGIN)
---std-from rustup|debian   where to get Rust's standard library for wasm32, if it is missing;
-                           with `debian`, apt-get may install packages as root
 FAULTLINE_LISTEN=ADDR      serve at another address, such as 127.0.0.1:4000
 FAULTLINE_EDGE=ADDR        the same for the caching proxy, which is at 127.0.0.1:3001
 FAULTLINE_LOG=info         log each request
@@ -32,7 +30,6 @@ const ALLOW_ORIGIN: (&str, &str) = ("--allow-origin", "FAULTLINE_ALLOW_ORIGIN");
 
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Options {
-    pub std_from: StdFrom,
     /// Whether to run no npm, and to build no optimised page.
     pub declines_npm: bool,
     /// What the companion gets.
@@ -53,7 +50,7 @@ impl Options {
             match name {
                 "help" | "--help" | "-h" => return Ok(None),
                 "--no-npm" if name == word => options.declines_npm = true,
-                "--std-from" => options.std_from = value()?.parse()?,
+                "--std-from" => wasm_std::check_source(&value()?)?,
                 _ if name == ORIGIN.0 || name == ALLOW_ORIGIN.0 => {
                     let value = value()?;
                     check_sites(name, &value, name == ORIGIN.0)?;
@@ -114,10 +111,8 @@ mod tests {
     #[test]
     fn the_released_options_are_accepted() {
         assert_eq!(read("--help").unwrap(), None);
-        for (line, source) in
-            [("--std-from rustup", StdFrom::Rustup), ("--std-from=debian", StdFrom::Debian)]
-        {
-            assert_eq!(read(line).unwrap().unwrap().std_from, source);
+        for line in ["--std-from rustup", "--std-from=debian"] {
+            assert_eq!(read(line).unwrap().unwrap().passed, [""; 0]);
         }
     }
 

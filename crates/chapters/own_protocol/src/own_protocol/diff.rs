@@ -200,8 +200,8 @@ type Parts<'a> = Vec<(Key, &'a Value)>;
 /// Pairs elements by index. Those behind a mere insertion or removal have only moved, and count as unchanged.
 fn by_position<'a>(old: Parts<'a>, new: Parts<'a>) -> Vec<(Key, Diff<'a>)> {
     let head = old.iter().zip(&new).take_while(|(old, new)| old.1 == new.1).count();
-    let mut tails = old[head..].iter().rev().zip(new[head..].iter().rev());
-    let moved = Some(tails.len()).filter(|_| tails.all(|(old, new)| old.1 == new.1)).unwrap_or(0);
+    let tails = old[head..].iter().rev().zip(new[head..].iter().rev());
+    let moved = if tails.clone().all(|(old, new)| old.1 == new.1) { tails.len() } else { 0 };
     let (old, (new, moved)) = (&old[..old.len() - moved], new.split_at(new.len() - moved));
     let paired = (0..old.len().max(new.len())).filter_map(|index| {
         let [before, after] = [old, new].map(|parts| parts.get(index).map(|part| part.1));

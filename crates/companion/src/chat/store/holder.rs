@@ -2,13 +2,21 @@
 
 use std::path::Path;
 
-/// The id of the process, if the system reveals it. Linux does, in `/proc/locks`.
+/// The id of the process, if the system reveals it. Linux does, for the user's own processes.
+///
+/// `/proc/locks` names no process for redb's locks, which belong to an open file. So the open files are searched.
 #[cfg(target_os = "linux")]
 pub fn of(file: &Path) -> Option<u32> {
+    use std::fs;
     use std::os::linux::fs::MetadataExt;
 
     let inode = file.metadata().ok()?.st_ino();
-    in_locks(&std::fs::read_to_string("/proc/locks").ok()?, inode)
+    fs::read_dir("/proc").ok()?.flatten().find_map(|process| {
+        let id = process.file_name().to_str()?.parse().ok()?;
+        let open_files = fs::read_dir(process.path().join("fdinfo")).ok()?.flatten();
+        let mut infos = open_files.filter_map(|file| fs::read_to_string(file.path()).ok());
+        infos.any(|info| has_lock(&info, inode)).then_some(id)
+    })
 }
 
 /// Other systems reveal it only through a separate program.
@@ -17,17 +25,12 @@ pub fn of(_: &Path) -> Option<u32> {
     None
 }
 
-/// Reads lines such as `1: FLOCK  ADVISORY  WRITE 708 08:01:14684170 0 EOF` (proc_locks(5)). A process of
-/// another container has the number 0.
+/// Reads lines such as `lock: 1: OFDLCK ADVISORY WRITE -1 08:01:14684170 0 EOF` (proc_pid_fdinfo(5)).
 #[cfg(target_os = "linux")]
-fn in_locks(locks: &str, inode: u64) -> Option<u32> {
-    let inode = inode.to_string();
-    let holder = locks.lines().find_map(|line| {
-        let words: Vec<&str> = line.split_whitespace().collect();
-        let [_, _, _, _, process, place, ..] = words[..] else { return None };
-        (place.rsplit(':').next() == Some(&*inode)).then(|| process.parse().ok())?
-    });
-    holder.filter(|process| *process != 0)
+fn has_lock(info: &str, inode: u64) -> bool {
+    let locks = info.lines().filter_map(|line| line.strip_prefix("lock:"));
+    let mut places = locks.filter_map(|lock| lock.split_whitespace().nth(5)?.rsplit_once(':'));
+    places.any(|(_, locked)| locked.parse() == Ok(inode))
 }
 
 #[cfg(all(test, target_os = "linux"))]
@@ -35,13 +38,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_process_is_read_from_the_line_of_its_file() {
-        let locks = "1: POSIX  ADVISORY  READ 5433 08:01:7864448 128 128\n\
-                     2: FLOCK  ADVISORY  WRITE 2001 08:01:7864554 0 EOF\n\
-                     2: -> FLOCK  ADVISORY  WRITE 2002 08:01:7864554 0 EOF\n\
-                     3: FLOCK  ADVISORY  WRITE 0 08:01:7864560 0 EOF\n";
-        assert_eq!(in_locks(locks, 7_864_554), Some(2001));
-        assert_eq!(in_locks(locks, 7_864_560), None);
-        assert_eq!(in_locks(locks, 7_864), None);
+    fn a_file_that_is_only_open_has_no_holder() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        assert_eq!(of(file.path()), None);
+        file.as_file().lock().unwrap();
+        assert_eq!(of(file.path()), Some(std::process::id()));
     }
 }

@@ -58,7 +58,7 @@ impl Label {
             exact: hash(
                 pieces
                     .clone()
-                    .flat_map(|it| Some(it).filter(is_kept).unwrap_or("*").bytes().chain([b'/'])),
+                    .flat_map(|it| Some(it).filter(is_kept).unwrap_or("*").bytes().chain(*b"/")),
             ),
             template: hash(name.bytes()) ^ depth as u64,
             is_declared,

@@ -27,14 +27,16 @@ pub fn doubled(Forest { spans, children, .. }: &Forest) -> Doubled {
         let calls = order::sorted(calls, |it: &&Span| (!order::rank(it.time.end), 0));
         let calls = order::sorted(calls, |it| (statement(it).1, order::rank(it.time.start)));
         for alike in calls.chunk_by(|a, b| statement(a).1 == statement(b).1) {
-            let is_pair = |it: &&[&Span]| {
+            let is_pair = |it: &&[&Span; 2]| {
                 let (outer, inner) = (it[0].time, it[1].time);
                 let is_tight = outer.start < inner.start && 2.0 * inner.length() > outer.length();
                 inner.end <= outer.end && (is_tight || it[0].form.exact != it[1].form.exact)
             };
             let (all, paired) = counts.entry(statement(alike[0])).or_default();
-            (*all, *paired) =
-                (*all + alike.len() / 2, *paired + alike.chunks_exact(2).filter(is_pair).count());
+            (*all, *paired) = (
+                *all + alike.len() / 2,
+                *paired + alike.as_chunks().0.iter().filter(is_pair).count(),
+            );
         }
     }
     let mut doubled = Doubled::new();

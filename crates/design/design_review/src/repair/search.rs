@@ -132,7 +132,7 @@ fn is_progress(before: &Symptom, after: &Symptom) -> bool {
 
 impl Problem<'_> {
     /// The smallest chain found that passes a test, among at most so many.
-    pub async fn search<T>(self, chains: usize, test: &Test<'_, T>) -> Result<T, Failure> {
+    pub async fn search<T>(self, chains: usize, test: &Test<'_, T>) -> Result<T, Box<Failure>> {
         self.search_from(Chain::new(self.design), 0, chains, test).await
     }
 
@@ -143,7 +143,7 @@ impl Problem<'_> {
         needed: usize,
         chains: usize,
         test: &Test<'_, T>,
-    ) -> Result<T, Failure> {
+    ) -> Result<T, Box<Failure>> {
         let extend = |chain: &Chain, symptom: &Rc<Symptom>| {
             Vec::from_iter(
                 TABLE.iter().filter_map(|remedy| chain.with(remedy, symptom, self.baseline)),
@@ -189,7 +189,7 @@ impl Problem<'_> {
                 best = Some(rejection);
             }
         }
-        Err(Failure { tried: tried.len(), best, obstacle, withheld: None })
+        Err(Box::new(Failure { tried: tried.len(), best, obstacle, withheld: None }))
     }
 
     async fn shorten<T>(

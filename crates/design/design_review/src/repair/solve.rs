@@ -45,17 +45,21 @@ impl Depth<'_> {
 
 impl Problem<'_> {
     /// The smallest fix found.
-    pub async fn solve(self) -> Result<Repair, Failure> {
+    pub async fn solve(self) -> Result<Repair, Box<Failure>> {
         self.solve_from(&[], CHAINS_MAX, Breadth::All(&[])).await
     }
 
     /// The same for a finding whose fix will get the other checks in [`Problem::solve_jointly`].
-    pub async fn solve_alone(self) -> Result<Repair, Failure> {
+    pub async fn solve_alone(self) -> Result<Repair, Box<Failure>> {
         self.solve_from(&[], CHAINS_MAX, Breadth::Own).await
     }
 
     /// One fix for the findings with these ids, from the chains that each has got alone.
-    pub async fn solve_jointly(self, ids: &[String], chains: &[&Chain]) -> Result<Repair, Failure> {
+    pub async fn solve_jointly(
+        self,
+        ids: &[String],
+        chains: &[&Chain],
+    ) -> Result<Repair, Box<Failure>> {
         self.solve_from(chains, JOINT_CHAINS_MAX, Breadth::All(ids)).await
     }
 
@@ -64,7 +68,7 @@ impl Problem<'_> {
         given: &[&Chain],
         chains: usize,
         breadth: Breadth<'_>,
-    ) -> Result<Repair, Failure> {
+    ) -> Result<Repair, Box<Failure>> {
         let start = Chain::union(self.design, given, self.baseline);
         // The edits against the wait for one component can end that for another too.
         let is_wait = matches!(self.symptom.cause, Cause::NoTimeout | Cause::SharedThreads);
@@ -92,7 +96,9 @@ impl Problem<'_> {
                 self.search_from(start.clone(), needed, chains, &|chain| test(chain, false)).await;
             let chain = match found {
                 Ok(repair) => repair.chain,
-                Err(failure) => return Err(Failure { withheld: first_harm.take(), ..failure }),
+                Err(failure) => {
+                    return Err(Box::new(Failure { withheld: first_harm.take(), ..*failure }));
+                }
             };
             match test(chain.clone(), true).await {
                 Ok(repair) => return Ok(Repair { withheld: first_harm.take(), ..repair }),

@@ -330,8 +330,9 @@ impl Shared {
             known,
             settled,
         };
-        let searches =
-            symptoms.iter().map(|symptom| Box::pin(problem(symptom).solve_alone()) as Task<'_, _>);
+        let searches = symptoms.iter().map(|symptom| {
+            Box::pin(problem(symptom).solve_alone()) as Task<'_, Result<_, Box<Failure>>>
+        });
         let mut members: Vec<(&Symptom, Repair)> = Vec::new();
         for (symptom, result) in symptoms.iter().zip(join(searches.collect()).await) {
             match result {

@@ -335,7 +335,7 @@ pub async fn run_beside(
 
 /// The real time of a failover that a fix may add to what an experiment strikes. The file of its finding outlasts that.
 fn missing_failover(baseline: &Baseline, experiment: &Experiment) -> Option<kernel::Span> {
-    let design = Some(&baseline.design).filter(|_| baseline.has_real_failovers())?;
+    let design = baseline.has_real_failovers().then_some(&baseline.design)?;
     let struck = design.parts.iter().filter(|part| {
         experiment.region().is_some()
             || experiment.part() == Some(&part.name) && !wiring::has_spare(design, part)

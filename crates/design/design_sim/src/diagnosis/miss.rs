@@ -138,8 +138,8 @@ impl Miss {
                     if !self.is_tried(std::slice::from_ref(other)) {
                         return Some(vec![other.clone()]);
                     }
-                    Some(vec![own.clone(), other.clone()])
-                        .filter(|_| !self.is_tried(&[other.clone(), own.clone()]))
+                    (!self.is_tried(&[other.clone(), own.clone()]))
+                        .then(|| vec![own.clone(), other.clone()])
                 });
             pairs
                 .find(|pair| !self.is_tried(pair))

@@ -55,7 +55,7 @@ impl Live {
                     // Off is below all values.
                     let motion = (nth, value.wrapping_add(1) > values[nth].wrapping_add(1));
                     super::changes::apply(turns, &mut values);
-                    (self.tuning_words(turns), Some(motion).filter(|_| turns.len() == 1))
+                    (self.tuning_words(turns), (turns.len() == 1).then_some(motion))
                 }
             };
             marks.add(self.head.min(*at), words, motion);

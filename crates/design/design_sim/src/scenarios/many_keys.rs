@@ -101,7 +101,9 @@ fn a_restart_empties_such_a_cache() {
 #[test]
 fn the_hottest_key_and_the_tail_keep_their_shares() {
     let popularity = Popularity::new(1_000_000_000, 1.0);
-    let harmonic = |keys: u32| if keys == 1 { 1.0 } else { libm::log(keys.into()) + 0.577_216 };
+    let harmonic = |keys: u32| {
+        if keys == 1 { 1.0 } else { libm::log(keys.into()) + std::f64::consts::EULER_GAMMA }
+    };
     for keys in [1, 5_000, 1_000_000, 900_000_000] {
         let below = (0..1 << 16).filter(|draw| popularity.key(draw << 16) < keys).count();
         assert_near(below as f64 / 65_536.0, harmonic(keys) / harmonic(1_000_000_000), 1e-4);

@@ -17,7 +17,7 @@ static WORK: Chunk<Work> = chunk!(real_whiteboard: Work = work);
 pub type Outcome = Result<Imported, String>;
 
 pub fn order(file: &File, corrections: &[Correction]) -> JsValue {
-    let bytes = postcard::to_allocvec(corrections).expect("corrections have a form in bytes");
+    let bytes = postcard::to_vec(corrections).expect("corrections have a form in bytes");
     Array::of2(file, &Uint8Array::from(&*bytes)).into()
 }
 
@@ -49,7 +49,7 @@ fn work(order: JsValue, post: Post) {
         let outcome: Outcome =
             bytes.and_then(|it| import(&it, BYTES_MAX, &corrections, &|share| post(&share.into())));
         post(&Uint8Array::from(
-            &*postcard::to_allocvec(&outcome).expect("an outcome has a form in bytes"),
+            &*postcard::to_vec(&outcome).expect("an outcome has a form in bytes"),
         ));
     });
 }

@@ -28,7 +28,7 @@ impl Cache<'_> {
     }
 
     fn key(self, trial: &Trial) -> String {
-        format!("{PREFIX}{:x}", Fingerprint::of(&(self.build, postcard::to_allocvec(trial).ok())))
+        format!("{PREFIX}{:x}", Fingerprint::of(&(self.build, postcard::to_vec(trial).ok())))
     }
 
     pub fn get(self, trial: &Trial) -> Option<Observation> {
@@ -39,7 +39,7 @@ impl Cache<'_> {
     }
 
     pub fn put(self, trial: &Trial, observation: &Observation) {
-        let bytes = postcard::to_allocvec(observation).unwrap_or_default();
+        let bytes = postcard::to_vec(observation).unwrap_or_default();
         // A byte becomes a letter of up to two bytes.
         let letters = |piece: &[u8]| String::from_iter(piece.iter().copied().map(char::from));
         let packed =

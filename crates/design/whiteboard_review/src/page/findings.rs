@@ -104,7 +104,7 @@ fn section(design_review::Section { label, text, items, note }: &design_review::
         let settings = settings.iter().map(|it| marked(tag!(p, class: "review-setting"), it));
         marked(tag!(li), item).children(settings)
     });
-    let list = Some(tag!(ul).children(items.clone())).filter(|_| items.len() > 0);
+    let list = (items.len() > 0).then(|| tag!(ul).children(items));
     tag!(div, "data-part": *label).child(tag!(dt).text(*label)).child(
         marked(tag!(dd), text)
             .maybe(list)

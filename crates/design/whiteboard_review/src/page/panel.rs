@@ -393,9 +393,7 @@ impl Panel {
 
     fn export(&self, Props { design, text, is_graded, .. }: &Props) {
         let link = |target| {
-            Some(tools::url(text, &Address::of(Some(target))))
-                .filter(|_| !is_graded)
-                .unwrap_or_default()
+            if *is_graded { String::new() } else { tools::url(text, &Address::of(Some(target))) }
         };
         download::save(
             &files::name(&design.title, "review.md"),

@@ -120,7 +120,7 @@ impl<W: Workload> Pool<W> {
             if matches!(duty, Duty::Idle)
                 && let Some(trial) = self.workload.next_trial()
             {
-                let bytes = postcard::to_allocvec(&trial).expect("a trial has a form in bytes");
+                let bytes = postcard::to_vec(&trial).expect("a trial has a form in bytes");
                 worker.order(&Uint8Array::from(&*bytes))?;
                 *duty = Duty::Running(trial);
             }
@@ -134,6 +134,6 @@ pub fn run_trial(order: &Uint8Array, post: Post) {
     thread_local!(static RUNNER: RefCell<Runner> = RefCell::default());
     let trial = postcard::from_bytes(&order.to_vec()).expect("the page has written it");
     let observation = RUNNER.with_borrow_mut(|runner| runner.run(&trial));
-    let bytes = postcard::to_allocvec(&observation).expect("an observation has a form in bytes");
+    let bytes = postcard::to_vec(&observation).expect("an observation has a form in bytes");
     post(&Uint8Array::from(&*bytes));
 }

@@ -47,7 +47,7 @@ impl Stack {
         let mut at = index / BLOCK + 1;
         while let Some(sum) = self.tree.get_mut(at) {
             *sum = sum.wrapping_add(change);
-            at += at & at.wrapping_neg();
+            at += at.isolate_lowest_one();
         }
     }
 

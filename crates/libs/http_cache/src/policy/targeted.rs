@@ -1,10 +1,8 @@
 //! Targeted cache control (RFC 9213): a field for content delivery networks only, which replaces `Cache-Control` and
 //! `Expires` for them.
 
-use std::convert::Infallible;
-
 use sfv::visitor::{
-    DictionaryVisitor, EntryVisitor, Ignored, InnerListVisitor, ItemVisitor, ParameterVisitor,
+    BareItemVisitor, DictionaryVisitor, EntryVisitor, Ignored, InnerListVisitor, ItemVisitor,
 };
 use sfv::{BareItemFromInput, KeyRef, Parser};
 
@@ -45,25 +43,24 @@ struct Reader<'de> {
 
 impl<'de> DictionaryVisitor<'de> for Reader<'de> {
     type Out = Option<Directives>;
-    type Error = Infallible;
 
-    fn entry(&mut self, key: &'de KeyRef) -> Result<impl EntryVisitor<'de>, Infallible> {
+    fn entry(&mut self, key: &'de KeyRef) -> impl EntryVisitor<'de> {
         self.members.retain(|(name, _)| *name != key.as_str());
         // A placeholder until the value is read. It stays if the value is a list.
         self.members.push((key.as_str(), Argument::Other));
-        Ok(Member { members: &mut self.members })
+        Member { members: &mut self.members }
     }
 
-    fn finish(self) -> Result<Self::Out, Infallible> {
+    fn finish(self) -> Self::Out {
         let mut all = Directives::default();
         for (name, argument) in &self.members {
             if TIMES.contains(name) && !matches!(argument, Argument::Seconds(_)) {
-                return Ok(None);
+                return None;
             }
             let is_bare = WITHHOLDING.contains(name);
             all.take(name.as_bytes(), if is_bare { Argument::None } else { *argument });
         }
-        Ok((!self.members.is_empty()).then_some(all))
+        (!self.members.is_empty()).then_some(all)
     }
 }
 
@@ -80,25 +77,19 @@ struct Member<'reader, 'de> {
 }
 
 impl<'de> EntryVisitor<'de> for Member<'_, 'de> {
-    type Error = Infallible;
-
-    fn item(self) -> Result<impl ItemVisitor<'de>, Infallible> {
-        Ok(self)
+    fn item(self) -> impl ItemVisitor<'de> {
+        self
     }
 
-    fn inner_list(self) -> Result<impl InnerListVisitor<'de>, Infallible> {
-        Ok(Ignored)
+    fn inner_list(self) -> impl InnerListVisitor<'de> {
+        Ignored
     }
 }
 
-impl<'de> ItemVisitor<'de> for Member<'_, 'de> {
-    type Out = ();
-    type Error = Infallible;
+impl<'de> BareItemVisitor<'de> for Member<'_, 'de> {
+    type Out = Ignored;
 
-    fn bare_item(
-        self,
-        value: BareItemFromInput<'de>,
-    ) -> Result<impl ParameterVisitor<'de, Out = ()>, Infallible> {
+    fn bare_item(self, value: BareItemFromInput<'de>) -> Ignored {
         let argument = match value {
             BareItemFromInput::Boolean(true) => Argument::None,
             BareItemFromInput::Integer(number) => {
@@ -116,7 +107,7 @@ impl<'de> ItemVisitor<'de> for Member<'_, 'de> {
             BareItemFromInput::Boolean(false) => _ = self.members.pop(),
             _ => self.members.last_mut().into_iter().for_each(|member| member.1 = argument),
         }
-        Ok(Ignored)
+        Ignored
     }
 }
 

@@ -16,7 +16,7 @@ use super::store::{Look, Moved, Tell, used_ppm};
 use super::traffic::Traffic;
 
 /// The version of the library, which does not tell it itself.
-pub const VERSION: &str = "4.4.0";
+pub const VERSION: &str = "5.0.1";
 
 /// A key of a width, as redb knows it: numbers of a fixed width, which are ordered as numbers.
 trait OfWidth: Key + 'static + for<'a> redb::Value<SelfType<'a> = Self> + Copy + Ord {

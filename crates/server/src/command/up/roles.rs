@@ -82,7 +82,7 @@ pub fn play(role: Role) -> anyhow::Result<ExitCode> {
     match role {
         Role::Edge(options) => {
             let command = Serve::augment_args(clap::Command::new("serve").no_binary_name(true));
-            Serve::from_arg_matches(&command.try_get_matches_from(options)?)?.run(None)?;
+            return Serve::from_arg_matches(&command.try_get_matches_from(options)?)?.run(None);
         }
         Role::Server { post, caches, shards } => listen(post, server(post, caches, shards))?,
         Role::Cache { post, warm_keys } => listen(post, cache(post, warm_keys))?,

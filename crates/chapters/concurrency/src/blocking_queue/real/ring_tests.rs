@@ -100,7 +100,8 @@ fn produce(words: &Native, capacity: u32, thread: u32, batch: u32, items: u32) -
     let mut tally = Tally::default();
     let mut buffer = vec![0; (batch * ITEM) as usize];
     for first in (0..items).step_by(batch as usize) {
-        for (item, number) in buffer.chunks_exact_mut(ITEM as usize).zip(first..) {
+        for (item, number) in buffer.as_chunks_mut::<{ ITEM as usize }>().0.iter_mut().zip(first..)
+        {
             tally::write(item, thread, number);
         }
         if ring.put(&buffer).is_err() {

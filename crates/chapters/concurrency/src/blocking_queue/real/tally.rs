@@ -43,11 +43,11 @@ impl Tally {
 
     /// Checks and counts items that have arrived.
     pub fn arrived(&mut self, items: &[i32]) {
-        for item in items.chunks_exact(ITEM as usize) {
+        for item in items.as_chunks::<{ ITEM as usize }>().0 {
             let (producer, number) = (item[0] as u32, item[1] as u32);
             let mut expected = [0; ITEM as usize];
             write(&mut expected, producer, number);
-            let Some(next) = self.next.get_mut(producer as usize).filter(|_| item == expected)
+            let Some(next) = self.next.get_mut(producer as usize).filter(|_| *item == expected)
             else {
                 self.torn += 1;
                 continue;
@@ -67,7 +67,9 @@ mod tests {
 
     fn items(numbers: &[(u32, u32)]) -> Vec<i32> {
         let mut words = vec![0; numbers.len() * ITEM as usize];
-        for (item, (producer, number)) in words.chunks_exact_mut(ITEM as usize).zip(numbers) {
+        for (item, (producer, number)) in
+            words.as_chunks_mut::<{ ITEM as usize }>().0.iter_mut().zip(numbers)
+        {
             write(item, *producer, *number);
         }
         words

@@ -111,7 +111,7 @@ impl Worker {
         let mut buffer = vec![0; (batch * ITEM) as usize];
         let mut number = 0_u32;
         while items == 0 || number < items {
-            for item in buffer.chunks_exact_mut(ITEM as usize) {
+            for item in buffer.as_chunks_mut::<{ ITEM as usize }>().0 {
                 tally::write(item, thread, number);
                 number = number.wrapping_add(1);
             }

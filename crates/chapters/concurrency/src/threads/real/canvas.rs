@@ -14,7 +14,7 @@ const RGBA: usize = 4;
 pub fn paint(canvas: &NodeRef, job: Job, part: u32, pixels: &[u8]) {
     let Some(context) = context(canvas) else { return };
     let mut bytes = vec![0; pixels.len() * RGBA];
-    for (pixel, darkness) in bytes.chunks_exact_mut(RGBA).zip(pixels) {
+    for (pixel, darkness) in bytes.as_chunks_mut::<RGBA>().0.iter_mut().zip(pixels) {
         pixel[RGBA - 1] = *darkness;
     }
     let (columns, _) = job.grid();

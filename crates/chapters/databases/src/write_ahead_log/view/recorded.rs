@@ -64,7 +64,7 @@ mod tests {
     #[test]
     fn the_answer_is_read_from_the_recording() {
         let answer = super::answer(&super::recording());
-        assert!(answer.starts_with("Yes") && answer.contains("144 of 305 disks"), "{answer}");
-        assert!(answer.ends_with("0 of 169 did."), "{answer}");
+        assert!(answer.starts_with("Yes") && answer.contains("144 of 313 disks"), "{answer}");
+        assert!(answer.ends_with("0 of 177 did."), "{answer}");
     }
 }

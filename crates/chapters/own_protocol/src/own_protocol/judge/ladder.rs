@@ -69,7 +69,7 @@ impl Judgement {
 
     pub async fn finish(mut self) -> Verdict {
         if let Err(breach) = self.climb().await {
-            self.verdict.standing = Standing::Broken(breach);
+            self.verdict.standing = Standing::Broken(*breach);
         }
         self.verdict
     }
@@ -78,7 +78,7 @@ impl Judgement {
     pub async fn finish_job(mut self, job: u32) -> Verdict {
         self.runner.meter.set_total(self.random_work(job));
         if let Err(breach) = self.play_random_runs(job).await {
-            self.verdict.standing = Standing::Broken(breach);
+            self.verdict.standing = Standing::Broken(*breach);
         }
         self.verdict
     }
@@ -91,7 +91,7 @@ impl Judgement {
         random::shares(self.runner.model.exercise, job).iter().map(|share| share.work).sum()
     }
 
-    async fn climb(&mut self) -> Result<(), Breach> {
+    async fn climb(&mut self) -> Result<(), Box<Breach>> {
         let ladder = &self.runner.model.exercise.ladder;
         // Searches that can prove nothing only look for early mistakes.
         let budget = |work, verdict: &Verdict| {
@@ -123,7 +123,7 @@ impl Judgement {
     }
 
     /// Searches until the work is used. Says whether all searches are complete.
-    pub async fn search_all(&mut self, plans: &[Plan], work: u64) -> Result<bool, Breach> {
+    pub async fn search_all(&mut self, plans: &[Plan], work: u64) -> Result<bool, Box<Breach>> {
         self.runner.meter.begin_part(work);
         self.runner.allow(work);
         for plan in plans {
@@ -136,7 +136,7 @@ impl Judgement {
 
     /// Says whether the search is complete. A search in which the script cannot even do its work would prove little,
     /// so it is repeated with more timers.
-    async fn search(&mut self, mut plan: Plan) -> Result<bool, Breach> {
+    async fn search(&mut self, mut plan: Plan) -> Result<bool, Box<Breach>> {
         let ladder = &self.runner.model.exercise.ladder;
         let needs_success = ladder.caveat.is_none() && plan == ladder.required[0];
         let (search, stopped) = loop {
@@ -165,7 +165,7 @@ impl Judgement {
         run: &mut LongRun,
         requests: usize,
         work: u64,
-    ) -> Result<(), Breach> {
+    ) -> Result<(), Box<Breach>> {
         self.runner.meter.begin_part(work);
         self.runner.allow(work);
         let end = run.play(&mut self.runner, requests).await;
@@ -178,7 +178,7 @@ impl Judgement {
     }
 
     /// Plays the random runs of a job. Their sources take turns, so that each has used the same share of its work.
-    async fn play_random_runs(&mut self, job: u32) -> Result<(), Breach> {
+    async fn play_random_runs(&mut self, job: u32) -> Result<(), Box<Breach>> {
         self.runner.meter.begin_part(self.random_work(job));
         let shares = random::shares(self.runner.model.exercise, job);
         let mut shares = Vec::from_iter(shares.into_iter().map(|share| (share, 0)));
@@ -213,7 +213,7 @@ impl Judgement {
         }
     }
 
-    async fn play(&mut self, style: Style, seed: u32) -> Result<(), Breach> {
+    async fn play(&mut self, style: Style, seed: u32) -> Result<(), Box<Breach>> {
         self.runner.allow(RUN_WORK);
         let (end, trace) = random::play(&mut self.runner, style, seed).await;
         // The limits are made for three servers and a few requests.
@@ -230,7 +230,7 @@ impl Judgement {
         Ok(())
     }
 
-    pub async fn fuzz(&mut self, fuzzer: &mut Fuzzer, seed: u32) -> Result<(), Breach> {
+    pub async fn fuzz(&mut self, fuzzer: &mut Fuzzer, seed: u32) -> Result<(), Box<Breach>> {
         self.runner.allow(RUN_WORK);
         self.verdict.random.forks += 1;
         match fuzzer.play(&mut self.runner, seed).await {
@@ -242,7 +242,12 @@ impl Judgement {
     }
 
     /// What it means that a search or a run has stopped.
-    async fn judge(&mut self, stop: Stop, mut trace: Trace, origin: Origin) -> Result<(), Breach> {
+    async fn judge(
+        &mut self,
+        stop: Stop,
+        mut trace: Trace,
+        origin: Origin,
+    ) -> Result<(), Box<Breach>> {
         let exercise = self.runner.model.exercise;
         let law = match stop {
             Stop::Failed => RUNS,
@@ -275,7 +280,7 @@ impl Judgement {
         if run.steps < trace.moves.len() as u64 {
             why += " The link ends before that, because its run has spent its fuel.";
         }
-        Err(Breach { law, why, run, origin, steps_found })
+        Err(Box::new(Breach { law, why, run, origin, steps_found }))
     }
 
     /// Notes why the script does not solve the exercise. The first reason counts.

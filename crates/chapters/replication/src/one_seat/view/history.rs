@@ -124,7 +124,7 @@ impl History {
             }
             Fact::Deleted { owner, .. } => {
                 let servers = self.trail(owner).servers;
-                self.revoke(model, owner, servers & servers.wrapping_neg(), at);
+                self.revoke(model, owner, servers.isolate_lowest_one(), at);
             }
             Fact::Jumped { .. } if model.mistake == Mistake::Endless => {}
             Fact::Jumped { at: server } | Fact::Restarted { at: server } => {

@@ -23,7 +23,7 @@ pub fn work(order: JsValue, post: Post) {
 }
 
 pub fn encode(message: &impl Serialize) -> JsValue {
-    Uint8Array::from(&*postcard::to_allocvec(message).unwrap_or_default()).into()
+    Uint8Array::from(&*postcard::to_vec(message).unwrap_or_default()).into()
 }
 
 pub fn decode<T: DeserializeOwned>(value: &JsValue) -> Option<T> {

@@ -17,7 +17,7 @@ pub type Settings = ([Chosen; 2], Options);
 pub type Reply = ([Option<Shown>; 2], Result<Report, String>);
 
 pub fn pack(value: &impl Serialize) -> JsValue {
-    Uint8Array::from(&*postcard::to_allocvec(value).unwrap_or_default()).into()
+    Uint8Array::from(&*postcard::to_vec(value).unwrap_or_default()).into()
 }
 
 pub fn unpack<T: DeserializeOwned>(value: &JsValue) -> Result<T, String> {

@@ -45,7 +45,7 @@ pub async fn turn(id: u64) -> Option<Shared> {
     let in_use = stored.filter(|it| it.tabs.iter().any(|tab| alive.contains(&tab.id)));
     let mut shared = in_use.unwrap_or_else(Shared::new);
     shared.turn(id, &alive, now());
-    let bytes = Uint8Array::from(postcard::to_allocvec(&shared).ok()?.as_slice());
+    let bytes = Uint8Array::from(postcard::to_vec(&shared).ok()?.as_slice());
     database.put([(QUEUE.into(), bytes.into())]).await.ok()?;
     Some(shared)
 }

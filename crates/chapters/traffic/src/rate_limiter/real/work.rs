@@ -30,7 +30,7 @@ impl Reply {
     }
 
     fn send(&self, post: Post) {
-        post(&Uint8Array::from(&*postcard::to_allocvec(self).unwrap_or_default()).into());
+        post(&Uint8Array::from(&*postcard::to_vec(self).unwrap_or_default()).into());
     }
 }
 

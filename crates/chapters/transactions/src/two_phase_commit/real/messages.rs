@@ -170,7 +170,7 @@ impl From<&Holding> for Resource {
 /// # Panics
 /// Never: all these messages can be serialized.
 pub fn write<T: Serialize>(what: &T) -> JsValue {
-    let bytes = postcard::to_allocvec(what).expect("what is said has a form in bytes");
+    let bytes = postcard::to_vec(what).expect("what is said has a form in bytes");
     Uint8Array::from(&*bytes).into()
 }
 

@@ -58,18 +58,18 @@ impl Verifier {
             verify_server_cert_signed_by_trust_anchor(&parsed, store, intermediates, now, all)
         });
         let (Err(_), Ok(certificate)) = (&by_web, parse(der)) else { return by_web };
-        let body = &certificate.tbs_certificate;
+        let body = certificate.tbs_certificate();
         let is_trusted = self.roots.contains(der)
-            || body.version == Version::V1
+            || body.version() == Version::V1
                 && self.roots.iter().any(|root| self.has_signed(root, &certificate));
         if !is_trusted {
-            let is_special = body.version == Version::V1 || body.issuer == body.subject;
+            let is_special = body.version() == Version::V1 || body.issuer() == body.subject();
             return if is_special { Err(UnknownIssuer.into()) } else { by_web };
         }
-        if now.as_secs() < body.validity.not_before.to_unix_duration().as_secs() {
+        if now.as_secs() < body.validity().not_before.to_unix_duration().as_secs() {
             return Err(NotValidYet.into());
         }
-        if now.as_secs() > body.validity.not_after.to_unix_duration().as_secs() {
+        if now.as_secs() > body.validity().not_after.to_unix_duration().as_secs() {
             return Err(Expired.into());
         }
         Ok(())
@@ -78,16 +78,16 @@ impl Verifier {
     /// Whether a trusted authority has itself signed a certificate.
     fn has_signed(&self, root: &CertificateDer<'_>, certificate: &Certificate) -> bool {
         let (Ok(issuer), Ok(key), Ok(signed)) =
-            (parse(root), public_key(root), certificate.tbs_certificate.to_der())
+            (parse(root), public_key(root), certificate.tbs_certificate().to_der())
         else {
             return false;
         };
-        let issuer = issuer.tbs_certificate;
-        let is_authority = issuer.version == Version::V1
-            || matches!(issuer.get::<BasicConstraints>(), Ok(Some((_, it))) if it.ca);
+        let issuer = issuer.tbs_certificate();
+        let is_authority = issuer.version() == Version::V1
+            || matches!(issuer.get_extension::<BasicConstraints>(), Ok(Some((_, it))) if it.ca);
         is_authority
-            && issuer.subject == certificate.tbs_certificate.issuer
-            && verifies(&key, self.algorithms.all, &signed, certificate.signature.raw_bytes())
+            && issuer.subject() == certificate.tbs_certificate().issuer()
+            && verifies(&key, self.algorithms.all, &signed, certificate.signature().raw_bytes())
     }
 
     fn check_name(
@@ -101,12 +101,13 @@ impl Verifier {
         }
         // Nothing has compared the common name with the names to which an authority is limited.
         let is_free = |der| {
-            parse(der)
-                .is_ok_and(|it| matches!(it.tbs_certificate.get::<NameConstraints>(), Ok(None)))
+            parse(der).is_ok_and(|it| {
+                matches!(it.tbs_certificate().get_extension::<NameConstraints>(), Ok(None))
+            })
         };
         let are_free = self.store.roots.iter().all(|root| root.name_constraints.is_none())
             && intermediates.iter().all(is_free);
-        if are_free && has_common_name(&parse(der)?.tbs_certificate, host) {
+        if are_free && has_common_name(parse(der)?.tbs_certificate(), host) {
             Ok(())
         } else {
             Err(NotValidForName.into())
@@ -167,7 +168,7 @@ fn public_key(der: &CertificateDer<'_>) -> Result<SubjectPublicKeyInfoDer<'stati
     if let Ok(parsed) = ParsedCertificate::try_from(der) {
         return Ok(parsed.subject_public_key_info());
     }
-    let key = parse(der)?.tbs_certificate.subject_public_key_info.to_der();
+    let key = parse(der)?.tbs_certificate().subject_public_key_info().to_der();
     Ok(key.map_err(|_| BadEncoding)?.into())
 }
 
@@ -184,7 +185,7 @@ fn verifies(
 
 /// As for libpq, the common name counts only if no alternative name is of the host's type.
 fn has_common_name(body: &TbsCertificate, host: &ServerName<'_>) -> bool {
-    let Ok(alternatives) = body.get::<SubjectAltName>() else { return false };
+    let Ok(alternatives) = body.get_extension::<SubjectAltName>() else { return false };
     let is_of_type = |name: &GeneralName| match host {
         ServerName::IpAddress(_) => matches!(name, GeneralName::IpAddress(_)),
         _ => matches!(name, GeneralName::DnsName(_)),
@@ -192,7 +193,7 @@ fn has_common_name(body: &TbsCertificate, host: &ServerName<'_>) -> bool {
     if alternatives.is_some_and(|(_, names)| names.0.iter().any(is_of_type)) {
         return false;
     }
-    let mut attributes = body.subject.0.iter().flat_map(|part| part.0.iter());
+    let mut attributes = body.subject().iter();
     let Some(name) = attributes.find(|it| it.oid == COMMON_NAME) else { return false };
     let (name, text) = (name.value.value(), host.to_str());
     match (name.strip_prefix(b"*."), text.split_once('.'), host) {

@@ -20,7 +20,7 @@ fn mistake(name: &str) -> (Key, Mistake) {
 fn fuzz(key: Key, source: &str, servers: u8, runs: u32) -> Option<Breach> {
     let (mut judgement, mut fuzzer) =
         (judgement(key, source), Fuzzer::new(Strategy { servers, ..THREE }));
-    (0..runs).find_map(|seed| finish(judgement.fuzz(&mut fuzzer, seed)).err())
+    (0..runs).find_map(|seed| finish(judgement.fuzz(&mut fuzzer, seed)).err()).map(|breach| *breach)
 }
 
 #[test]

@@ -11,7 +11,7 @@ use kernel::link::ADDRESS_MAX;
 fn play(key: Key, source: &str) -> Result<Served, Box<Breach>> {
     let mut run = LongRun::new(&runner(key, source));
     let end = finish(judgement(key, source).play_long_run(&mut run, REQUESTS, LONG_WORK));
-    end.map(|()| run.served).map_err(|breach| replayed(source, breach).into())
+    end.map(|()| run.served).map_err(|breach| replayed(source, *breach).into())
 }
 
 #[test]

@@ -183,7 +183,7 @@ impl Component for Column {
             None if self.text == props.source => props.marks.clone(),
             None => Marks::default(),
         };
-        let run = Some(&self.run).filter(|_| self.text == props.source);
+        let run = (self.text == props.source).then_some(&self.run);
         let follows = run.is_some_and(ShownRun::has_cues);
         let refuted_in = self.breach().map(|breach| breach.run.steps);
         let violation =

@@ -77,7 +77,7 @@ impl Component for Folds {
 
     fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Toggle(fold) => self.open = Some(fold).filter(|_| self.open != Some(fold)),
+            Msg::Toggle(fold) => self.open = (self.open != Some(fold)).then_some(fold),
             Msg::Hint(nth) => self.hint = nth,
         }
         true

@@ -55,7 +55,7 @@ impl Reply {
 
     /// As a value to be posted.
     pub fn write(&self) -> JsValue {
-        Uint8Array::from(&*postcard::to_allocvec(self).unwrap_or_default()).into()
+        Uint8Array::from(&*postcard::to_vec(self).unwrap_or_default()).into()
     }
 
     /// The reply that a posted value is; `None` where it is none.
