@@ -1,5 +1,6 @@
 //! A box that says how wide it is, so that a picture can lay itself out for its place.
 
+use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver, ResizeObserverEntry};
@@ -42,9 +43,12 @@ impl Watch {
     fn new(element: &Element, on_width: Callback<u32>) -> Option<Watch> {
         // The observer answers a frame later, and that frame would show the page without the picture.
         on_width.emit(element.get_bounding_client_rect().width() as u32);
+        let mut pending = None;
         let hear = Closure::new(move |entries: js_sys::Array| {
             if let Ok(entry) = entries.get(0).dyn_into::<ResizeObserverEntry>() {
-                on_width.emit(entry.content_rect().width() as u32);
+                // A redraw changes the height, which is an error while the observer is still calling back.
+                let (on_width, width) = (on_width.clone(), entry.content_rect().width() as u32);
+                pending.replace(Timeout::new(0, move || on_width.emit(width)));
             }
         });
         let observer = ResizeObserver::new(hear.as_ref().unchecked_ref()).ok()?;
