@@ -1,5 +1,9 @@
 //! In a browser: the page, and the workers that it starts. On this machine, as `cargo run`: the server of that page.
 
+// Only its features matter: see `as-tested` in Cargo.toml.
+#[cfg(all(target_arch = "wasm32", feature = "as-tested"))]
+use libm as _;
+
 #[cfg(target_arch = "wasm32")]
 fn main() {
     if app::is_worker() { app::serve() } else { app::start() }
