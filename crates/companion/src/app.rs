@@ -68,6 +68,7 @@ pub fn app(site: Site, endpoints: Endpoints, edge: Option<Admin>, limits: &Limit
         routes = routes.route(path, handler.clone()).route(&format!("{path}/"), handler);
     }
     let routes = routes
+        .route("/chat/about", get(chat_about))
         .route("/healthz", get(healthz))
         .route("/readyz", get(readyz))
         .route("/metrics", get(async |State(endpoints): State<Endpoints>| endpoints.metrics.text()))
@@ -94,6 +95,12 @@ async fn echo_handler(State(endpoints): State<Endpoints>, request: Request) -> R
         response.headers_mut().insert(header::SEC_WEBSOCKET_PROTOCOL, first);
     }
     response
+}
+
+/// Whether an acknowledged message survives a crash. A page of any origin may ask, because that is no secret.
+async fn chat_about(State(endpoints): State<Endpoints>) -> impl IntoResponse {
+    let headers = [(header::CACHE_CONTROL, "no-store"), (header::ACCESS_CONTROL_ALLOW_ORIGIN, "*")];
+    (headers, axum::Json(serde_json::json!({ "durable": endpoints.chat.store.is_durable() })))
 }
 
 /// The readiness check: whether the chat can store messages. A load balancer sends clients only to ready servers.

@@ -6,6 +6,7 @@ use ids::written::Id;
 use tokio::io::AsyncWriteExt;
 use tokio_tungstenite::MaybeTlsStream;
 
+use super::client::get;
 use super::fixture::Server;
 use super::frames::{TEXT, frame};
 use super::talk::{Client, ROOM, Resuming};
@@ -193,4 +194,19 @@ async fn history_outlives_the_server_and_goes_back_beyond_what_is_held() {
         _ => None,
     });
     assert_eq!(told.await.unwrap(), (4, 20, true));
+}
+
+#[tokio::test]
+async fn any_page_may_ask_whether_messages_survive_a_crash() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("chat.redb");
+    for (history, json) in
+        [("memory", r#"{"durable":false}"#), (file.to_str().unwrap(), r#"{"durable":true}"#)]
+    {
+        let server = Server::with_limits(&["--history", history]).await;
+        let about = get(server.address, "/chat/about").await;
+        assert_eq!(about.body, json.as_bytes());
+        assert_eq!(about.header("cache-control"), "no-store");
+        assert_eq!(about.header("access-control-allow-origin"), "*");
+    }
 }

@@ -182,6 +182,11 @@ impl Store {
         matches!(self, Self::Memory)
     }
 
+    /// Whether an acknowledged message survives a crash.
+    pub fn is_durable(&self) -> bool {
+        !self.is_memory()
+    }
+
     /// Whether other companions write to it, too.
     pub fn is_shared(&self) -> bool {
         matches!(self, Self::Shared(_))
