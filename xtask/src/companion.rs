@@ -36,11 +36,16 @@ pub fn for_browser(project: &Project) -> Result<PathBuf> {
     }
 }
 
-/// Runs the public suite for HTTP caches, which is written for Node, against the edge.
+/// Runs the public suite for HTTP caches, which is written for Node, against the edge: with its defaults, and with the
+/// options that let it share more.
 pub fn judge_cache(project: &Project, suite: &str) -> Result<()> {
     let program = build(project)?;
     let script = project.root.join("crates/server/tests/suite/run.mjs");
-    run::run(Command::new("node").arg(script).arg(suite).arg(program))
+    for options in [&[][..], &["--edge-guess-ttl"], &["--edge-guess-ttl", "--edge-keep-cookies"]] {
+        println!("Options: {options:?}");
+        run::run(Command::new("node").arg(&script).arg(suite).arg(&program).args(options))?;
+    }
+    Ok(())
 }
 
 /// The command that serves a built site, and answers as an edge before an origin to try it with.

@@ -5,24 +5,25 @@ use std::io;
 use std::net::SocketAddr;
 use std::pin::{Pin, pin};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use axum::Router;
+use http_body_util::BodyExt;
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
-use hyper::service::Service;
+use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
-use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::Semaphore;
-use tokio::time::{sleep, timeout};
+use tokio::net::{TcpListener, TcpSocket, TcpStream};
+use tokio::time::{Instant, sleep, timeout};
 use tokio_io_timeout::TimeoutStream;
 use tokio_util::sync::CancellationToken;
 use tower::ServiceExt;
-use tower::util::Oneshot;
 
 use crate::error::ServeError;
 use crate::limits::Limits;
 use crate::open::Open;
+use crate::slots::{Slot, Slots};
 use crate::socket::Peer;
 
 /// A client's TCP stream, with a write timeout.
@@ -31,31 +32,24 @@ pub type Wire = Pin<Box<TimeoutStream<TcpStream>>>;
 /// The pause after `accept` fails for lack of descriptors or memory. Connections that end meanwhile free some.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(500);
 
+/// How many connections may wait to be accepted. The system lowers this to its own limit, such as `somaxconn`. A client
+/// that finds this queue full tries again only after a second or more.
+const BACKLOG: u32 = 65_535;
+
 /// Opens a listening socket.
 ///
 /// # Errors
 ///
 /// If the address is in use, or does not belong to this machine.
 pub async fn bind(address: SocketAddr) -> Result<TcpListener, ServeError> {
-    TcpListener::bind(address).await.map_err(|source| ServeError::Bind { address, source })
-}
-
-/// The service of one connection: the shared routes, with the client's address added to each request.
-#[derive(Debug, Clone)]
-struct Routes {
-    app: Router,
-    peer: Peer,
-}
-
-impl Service<hyper::Request<Incoming>> for Routes {
-    type Response = hyper::Response<axum::body::Body>;
-    type Error = Infallible;
-    type Future = Oneshot<Router, hyper::Request<Incoming>>;
-
-    fn call(&self, mut request: hyper::Request<Incoming>) -> Self::Future {
-        request.extensions_mut().insert(self.peer);
-        self.app.clone().oneshot(request)
-    }
+    let listen = || {
+        let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+        // On Windows this option would let another program take the port.
+        socket.set_reuseaddr(cfg!(not(windows)))?;
+        socket.bind(address)?;
+        socket.listen(BACKLOG)
+    };
+    listen().map_err(|source| ServeError::Bind { address, source })
 }
 
 /// Serves these routes until `shutdown` completes, then closes what is open.
@@ -69,13 +63,8 @@ pub async fn serve(
     shutdown: impl Future<Output = ()>,
 ) {
     let stop = open.stop.clone();
-    let serve_one = |peer, wire| {
-        handle_connection(
-            wire,
-            Routes { app: app.clone(), peer: Peer(peer) },
-            limits.clone(),
-            stop.clone(),
-        )
+    let serve_one = |peer, wire, slot| {
+        handle_connection(wire, Peer(peer), slot, app.clone(), limits.clone(), stop.clone())
     };
     accept_loop(listener, serve_one, &limits, open, shutdown).await;
 }
@@ -83,29 +72,26 @@ pub async fn serve(
 /// Runs `serve_one` for each connection until `shutdown` completes, then waits for all to end.
 pub async fn accept_loop<Serving: Future<Output = io::Result<()>> + Send + 'static>(
     listener: TcpListener,
-    serve_one: impl Fn(SocketAddr, Wire) -> Serving,
+    serve_one: impl Fn(SocketAddr, Wire, Arc<Slot>) -> Serving,
     limits: &Limits,
     open: Open,
     shutdown: impl Future<Output = ()>,
 ) {
     let mut shutdown = pin!(shutdown);
-    let slots = Arc::new(Semaphore::new(limits.connections_max));
+    let mut slots = Slots::new(limits.connections_max);
     loop {
-        // The slot comes first: without one, further clients wait in the system's queue.
-        let next = async {
-            let slot = Arc::clone(&slots).acquire_owned().await;
-            (slot, accept(&listener).await)
-        };
-        let (slot, (stream, peer)) = tokio::select! {
+        // While this client waits for a slot, further ones wait in the system's queue.
+        let next = async { (accept(&listener).await, slots.take().await) };
+        let ((stream, peer), (slot, permit)) = tokio::select! {
             () = &mut shutdown => break,
             next = next => next,
         };
-        let serving = serve_one(peer, with_write_timeout(stream, limits));
+        let serving = serve_one(peer, with_write_timeout(stream, limits), slot);
         open.tasks.spawn(async move {
             if let Err(error) = serving.await {
                 tracing::debug!(%error, "a connection failed");
             }
-            drop(slot);
+            drop(permit);
         });
     }
     drop(listener);
@@ -154,20 +140,46 @@ pub fn http(limits: &Limits) -> http1::Builder {
     http
 }
 
-/// Serves one connection until its client leaves, its lifetime ends, or `stop` is cancelled. In the last two cases, a
-/// running response gets the drain timeout to finish.
+/// Marks a connection as busy until its response is dropped.
+struct Busy(Arc<Slot>);
+
+impl Drop for Busy {
+    fn drop(&mut self) {
+        self.0.set_idle(Instant::now());
+    }
+}
+
+/// Serves one connection until its client leaves, its lifetime ends, its slot is needed, or `stop` is cancelled. A running
+/// response then gets the drain timeout to finish.
 async fn handle_connection(
     wire: Wire,
-    routes: Routes,
+    peer: Peer,
+    slot: Arc<Slot>,
+    app: Router,
     limits: Limits,
     stop: CancellationToken,
 ) -> io::Result<()> {
+    let has_request = AtomicBool::new(false);
+    let routes = service_fn(|mut request: hyper::Request<Incoming>| {
+        has_request.store(true, Ordering::Relaxed);
+        slot.set_busy();
+        request.extensions_mut().insert(peer);
+        let (response, busy) = (app.clone().oneshot(request), Busy(Arc::clone(&slot)));
+        async move {
+            let hold = move |error| {
+                let _until_dropped = &busy;
+                error
+            };
+            Ok::<_, Infallible>(response.await?.map(|body| body.map_err(hold)))
+        }
+    });
     let connection = http(&limits).serve_connection(TokioIo::new(wire), routes).with_upgrades();
     let mut connection = pin!(connection);
     let outcome = tokio::select! {
         outcome = connection.as_mut() => Ok(outcome),
         () = stop.cancelled() => Err(()),
         () = sleep(limits.connection_lifetime) => Err(()),
+        () = slot.evicted() => if has_request.load(Ordering::Relaxed) { Err(()) } else { return Ok(()) },
     };
     let outcome = match outcome {
         Ok(outcome) => Ok(outcome),

@@ -18,8 +18,10 @@ mod open;
 mod proxies;
 mod serving;
 mod site;
+mod slots;
 mod slow;
 mod socket;
+mod sync;
 pub mod tls;
 
 pub use accept::bind;

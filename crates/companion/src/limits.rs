@@ -12,7 +12,9 @@ const HEAD_BYTES_FLOOR: u64 = 8 * 1024;
 #[derive(Debug, Clone, Args)]
 #[command(next_help_heading = "Limits")]
 pub struct Limits {
-    /// Maximum number of open connections. Others wait until one ends.
+    /// Maximum number of open connections, of the site and of the edge each. At this limit a new
+    /// client takes the place of an idle connection, or of a request for a page that has been
+    /// hanging for a second. If there is none, it waits.
     #[arg(
         long,
         env = "FAULTLINE_CONNECTIONS_MAX",

@@ -109,8 +109,12 @@ fn plan(request: &Head, stored: Option<&Stored>, now_ms: i64) -> String {
         }
         Reuse::Validate => {
             let mut text = "forward\n".to_owned();
-            let conditions =
-                validation::conditions_for(&request.fields, &stored.fields, &stored.cache_policy);
+            let conditions = validation::conditions_for(
+                &Rules::default(),
+                &request.fields,
+                &stored.fields,
+                &stored.cache_policy,
+            );
             let text_of = |value| String::from_utf8_lossy(value);
             let conditions: Vec<_> =
                 conditions.map(|(name, value)| (name, text_of(value))).collect();

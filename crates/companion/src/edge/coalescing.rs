@@ -4,7 +4,7 @@
 
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock};
 
 use axum::http::{HeaderMap, HeaderName, Response, StatusCode, header};
 use http_cache::policy::{CachePolicy, RequestDirectives, Reuse, passing, withheld};
@@ -15,8 +15,10 @@ use super::fields::Map;
 use super::fill::Fill;
 use super::head::Head;
 use super::origin::Failure;
+use super::orphans::{Client, Clients};
 use super::store::Key;
 use super::stored::Stored;
+use crate::sync::lock;
 
 /// The result of a fetch, for all requests that wait for it.
 #[derive(Debug, Clone)]
@@ -56,6 +58,10 @@ pub struct Streaming {
     pub cache_policy: CachePolicy,
     /// The body, as far as it has come.
     pub fill: Arc<Fill>,
+    /// Whether there is memory for it, as far as its length is known.
+    pub has_room: bool,
+    /// Whether `Cache-Status` says `stored`. That header is sent before the body has arrived.
+    pub is_announced: bool,
 }
 
 /// Why a stored response is the answer.
@@ -80,6 +86,12 @@ pub struct Fetch {
     pub request_headers: HeaderMap,
     /// The detail for `Cache-Status`.
     pub detail: OnceLock<&'static str>,
+    /// Its clients, until they have read the body.
+    pub clients: Arc<Clients>,
+    /// Those of them that have not begun to read the body.
+    pub waiting: Arc<Clients>,
+    /// Whether its response has reached the store.
+    pub is_stored: AtomicBool,
     /// Header fields for the leader alone.
     withheld: OnceLock<HeaderMap>,
     /// Whether a purge or a write has invalidated it. Its response is then not stored.
@@ -88,7 +100,23 @@ pub struct Fetch {
     private: Mutex<Option<(Response<Awaited>, &'static str)>>,
 }
 
+/// A request that waits for a fetch, until this is dropped.
+pub struct Waiting {
+    _client: Client,
+    _waiting: Client,
+}
+
 impl Fetch {
+    /// Counts a request as waiting for the result.
+    pub fn wait(&self) -> Waiting {
+        Waiting { _client: self.clients.join(), _waiting: self.waiting.join() }
+    }
+
+    /// Whether a purge or a write has invalidated it.
+    pub fn is_invalidated(&self) -> bool {
+        self.is_invalidated.load(Ordering::Relaxed)
+    }
+
     /// Saves for the leader the header fields that the origin forbids caches to store.
     pub fn withhold(&self, answer: &HeaderMap) {
         let fields = Map(answer);
@@ -178,9 +206,9 @@ pub enum Coalesce {
 /// A request's role in a fetch.
 pub enum Role {
     /// The request has started the fetch. It must run it, finish it, and call [`Fetches::close`].
-    Leader(Arc<Fetch>),
+    Leader(Arc<Fetch>, Waiting),
     /// The request has joined another's fetch.
-    Follower(Arc<Fetch>),
+    Follower(Arc<Fetch>, Waiting),
 }
 
 impl Fetches {
@@ -203,7 +231,7 @@ impl Fetches {
             Coalesce::Always => true,
         };
         if let Some(fetch) = open.by_key.get(&key).filter(can_serve) {
-            return Some(Role::Follower(Arc::clone(fetch)));
+            return Some(Role::Follower(Arc::clone(fetch), fetch.wait()));
         }
         let is_shared = coalesce != Coalesce::Never;
         if is_shared && has_store_changed() {
@@ -213,7 +241,8 @@ impl Fetches {
         if is_shared {
             open.by_key.insert(fetch.key.clone(), Arc::clone(&fetch));
         }
-        Some(Role::Leader(fetch))
+        let waiting = fetch.wait();
+        Some(Role::Leader(fetch, waiting))
     }
 
     /// The number of purges so far.
@@ -233,7 +262,7 @@ impl Fetches {
     /// what was stored.
     pub fn keep(&self, fetch: &Fetch, keep: impl FnOnce()) {
         let _open = lock(&self.open);
-        if !fetch.is_invalidated.load(Ordering::Relaxed) {
+        if !fetch.is_invalidated() {
             keep();
         }
     }
@@ -241,6 +270,16 @@ impl Fetches {
     /// No request joins this fetch from now on.
     pub fn stop_sharing(&self, fetch: &Arc<Fetch>) {
         lock(&self.open).stop_sharing(fetch);
+    }
+
+    /// Whether a fetch has no client. If so, none joins it from now on.
+    pub fn abandon(&self, fetch: &Arc<Fetch>) -> bool {
+        let mut open = lock(&self.open);
+        let is_orphan = fetch.clients.is_empty();
+        if is_orphan {
+            open.stop_sharing(fetch);
+        }
+        is_orphan
     }
 
     /// The fetch is over, however it ended.
@@ -271,6 +310,9 @@ impl Open {
             key,
             request_headers,
             detail: OnceLock::new(),
+            clients: Arc::default(),
+            waiting: Arc::default(),
+            is_stored: AtomicBool::new(false),
             withheld: OnceLock::new(),
             is_invalidated: AtomicBool::new(false),
             result: SetOnce::new(),
@@ -289,12 +331,6 @@ impl Open {
 
 fn fetch_id(fetch: &Arc<Fetch>) -> usize {
     Arc::as_ptr(fetch).addr()
-}
-
-/// Locks a mutex, also after a panic.
-pub fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    // No panic can leave the data under these locks inconsistent.
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 #[cfg(test)]

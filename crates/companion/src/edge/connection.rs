@@ -22,6 +22,7 @@ use super::stored::Stored;
 use super::upload::Upload;
 use super::{Edge, target, via_hyper};
 use crate::accept::Wire;
+use crate::slots::Slot;
 
 /// How much is read at once, at least.
 pub const READ_BYTES: usize = 4 * 1024;
@@ -38,6 +39,8 @@ pub struct Connection {
     pub unread: BytesMut,
     /// The other end.
     pub peer: IpAddr,
+    /// Its place among the open connections.
+    pub slot: Arc<Slot>,
     /// The end of its lifetime. The next response after that is the last.
     pub end: Instant,
     /// The connection to an origin on which its client has logged in.
@@ -45,6 +48,11 @@ pub struct Connection {
 }
 
 impl Connection {
+    /// Whether the current response is its last, because it is too old or its slot is needed.
+    pub fn is_ending(&self) -> bool {
+        self.end <= Instant::now() || self.slot.is_closing()
+    }
+
     /// Discards the rest of a request that is answered already. Closing at once would reset the connection,
     /// and a client that is still sending would never read its answer (RFC 9112 §9.6).
     pub async fn linger(mut self) -> io::Result<()> {
@@ -69,12 +77,23 @@ enum Next {
 
 impl Edge {
     /// Serves a connection until its client leaves, a bound is met, or the program stops.
-    pub(super) async fn handle_connection(self, peer: IpAddr, wire: Wire) -> io::Result<()> {
+    pub(super) async fn handle_connection(
+        self,
+        peer: IpAddr,
+        wire: Wire,
+        slot: Arc<Slot>,
+    ) -> io::Result<()> {
         let limits = &self.0.limits;
         let mut idle_since = Instant::now();
         let end = idle_since + limits.connection_lifetime;
-        let mut connection =
-            Connection { wire, unread: BytesMut::new(), peer, end, pinned: Pinned::default() };
+        let mut connection = Connection {
+            wire,
+            unread: BytesMut::new(),
+            peer,
+            slot: Arc::clone(&slot),
+            end,
+            pinned: Pinned::default(),
+        };
         // A child token, because all threads would contend for the lock of a shared one.
         let token = self.0.open.stop.child_token();
         let mut stop = pin!(token.cancelled());
@@ -86,7 +105,11 @@ impl Edge {
         let mut idle_timer = pin!(sleep_until(idle_since + limits.header_timeout));
         let (mut head, mut direct, mut relay) = (Vec::new(), Direct::default(), Relay::new());
         loop {
-            match self.next(&connection, idle_since < end, &mut head, &mut relay) {
+            let next = self.next(&connection, idle_since < end, &mut head, &mut relay);
+            if !matches!(next, Next::Partial) {
+                slot.set_busy();
+            }
+            match next {
                 Next::Partial => {
                     connection.unread.reserve(READ_BYTES);
                     tokio::select! {
@@ -95,6 +118,7 @@ impl Edge {
                             return Ok(());
                         },
                         () = &mut stop => return Ok(()),
+                        () = slot.evicted() => return Ok(()),
                         () = &mut idle_timer => {
                             let deadline = idle_since + limits.header_timeout;
                             if deadline <= Instant::now() {
@@ -149,6 +173,7 @@ impl Edge {
                 }
             }
             idle_since = Instant::now();
+            slot.set_idle(idle_since);
         }
     }
 
@@ -172,6 +197,7 @@ impl Edge {
                     return Next::Hit(length, stored);
                 }
                 if is_plain && relay.prepare(self, &request, &unread[..length], *peer).is_some() {
+                    connection.slot.set_page(request.path);
                     return Next::Get(length, None);
                 }
                 direct::request(&request)

@@ -4,6 +4,7 @@
 use std::future::poll_fn;
 use std::io::{self, Write as _};
 use std::pin::pin;
+use std::sync::Arc;
 use std::task::Poll;
 use std::time::SystemTime;
 
@@ -14,13 +15,13 @@ use http_body::Body as _;
 use http_body_util::BodyExt;
 use http_cache::policy::Fields;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::time::Instant;
 
 use super::connection::{Connection, READ_BYTES};
 use super::fields::{Lines, Map};
 use super::forwarding::Forwarding;
 use super::handover::Handover;
 use super::interim::InterimQueue;
+use super::origin::Failure;
 use super::upload::Upload;
 use super::{Body, Edge};
 
@@ -97,20 +98,19 @@ impl Direct {
         let wants_close = wants_close(&Map(request.headers())) != Some(false);
         let interim = self.interim_queue.open();
         let (head, body) = {
-            let (peer, pinned) = (Some(connection.peer), connection.pinned.clone());
+            let (slot, pinned) = (Arc::clone(&connection.slot), connection.pinned.clone());
             let answer = pin!(edge.answer(
                 request,
-                peer,
+                Some((connection.peer, &slot)),
                 &pinned,
                 Some(&interim),
                 &mut self.forwarding,
                 handover
             ));
-            watch_client(connection, Some(&self.interim_queue), answer).await?.into_parts()
+            watch_client(connection, Some(&self.interim_queue), answer).await?.response.into_parts()
         };
         watch_client(connection, Some(&self.interim_queue), pin!(interim.close())).await?;
-        let is_last =
-            wants_close || connection.end <= Instant::now() || edge.0.open.tasks.is_closed();
+        let is_last = wants_close || connection.is_ending() || edge.0.open.tasks.is_closed();
         self.write_head(head.status, &head.headers);
         if is_last {
             self.out.extend_from_slice(b"connection: close\r\n");
@@ -149,7 +149,7 @@ impl Direct {
             }
             let frame = match ready {
                 Some(frame) => frame,
-                None => watch_client(connection, Some(&self.interim_queue), body.frame()).await?,
+                None => await_body(connection, body.frame()).await?,
             };
             let Some(frame) = frame else { break };
             let part = frame.map_err(io::Error::other)?.into_data().unwrap_or_default();
@@ -172,6 +172,17 @@ impl Direct {
         self.out.clear();
         Ok(())
     }
+}
+
+/// Waits for the next part of a body. Fails if the client leaves, or the connection's slot is needed.
+pub async fn await_body<T>(
+    connection: &mut Connection,
+    part: impl Future<Output = T> + Unpin,
+) -> io::Result<T> {
+    let slot = Arc::clone(&connection.slot);
+    watch_client(connection, None, slot.wait(part))
+        .await?
+        .ok_or_else(|| io::Error::other(Failure::Shed))
 }
 
 /// Waits for `work`. Meanwhile it sends interim responses, and fails if the client leaves.

@@ -72,7 +72,7 @@ impl Edge {
             let coalesce = if is_alone { Coalesce::Never } else { Coalesce::IfFresh(now_ms) };
             match self.join_or_start(request, found, coalesce) {
                 None => {}
-                Some(Role::Leader(fetch)) => {
+                Some(Role::Leader(fetch, _waiting)) => {
                     if is_alone {
                         self.fetch_alone(
                             &fetch,
@@ -85,7 +85,7 @@ impl Edge {
                     }
                     return self.answer_leader(&fetch, request, why).await;
                 }
-                Some(Role::Follower(fetch)) => {
+                Some(Role::Follower(fetch, _waiting)) => {
                     let result = fetch.result().await;
                     is_personal = result.is_personal(self.0.clock.now_ms());
                     if !is_personal
@@ -139,12 +139,17 @@ impl Edge {
         let now_ms = self.0.clock.now_ms();
         let response =
             stored.answer(request.method, request.headers, &self.0.name, &cache_status, now_ms);
-        Answer { response, cache_status, age_s: Some(stored.cache_policy.age_s(now_ms)) }
+        Answer {
+            response,
+            cache_status,
+            age_s: Some(stored.cache_policy.age_s(now_ms)),
+            fetch: None,
+        }
     }
 
     /// Revalidates a stored response in the background, unless another request does so already.
     fn refresh(&self, request: ClientRequest<'_>, found: Found) {
-        if let Some(Role::Leader(fetch)) = self.join_or_start(request, found, Coalesce::Always) {
+        if let Some(Role::Leader(fetch, _)) = self.join_or_start(request, found, Coalesce::Always) {
             self.fetch_shared(&fetch, ClientRequest { interim: None, ..request });
         }
     }
@@ -152,7 +157,7 @@ impl Edge {
     /// The answer for the request that caused a fetch.
     pub(super) async fn answer_leader(
         &self,
-        fetch: &Fetch,
+        fetch: &Arc<Fetch>,
         request: ClientRequest<'_>,
         why: Forwarded,
     ) -> Answer {
@@ -173,7 +178,7 @@ impl Edge {
     /// response.
     fn answer_follower(
         &self,
-        fetch: &Fetch,
+        fetch: &Arc<Fetch>,
         result: FetchResult,
         request: ClientRequest<'_>,
         why: Forwarded,
@@ -198,7 +203,7 @@ impl Edge {
     /// The answer from a shared fetch; `None` if the start of its body is no longer held.
     fn share(
         &self,
-        fetch: &Fetch,
+        fetch: &Arc<Fetch>,
         result: FetchResult,
         request: ClientRequest<'_>,
         why: Forwarded,
@@ -218,14 +223,15 @@ impl Edge {
                     ReuseReason::Disconnected => (None, Some("origin-failed")),
                 };
                 let cache_status = CacheStatus { left_s, status, detail, ..cache_status };
-                return Some(self.answer_stored(&stored, request, cache_status));
+                let answer = self.answer_stored(&stored, request, cache_status);
+                return Some(Answer { fetch: Some(Arc::clone(fetch)), ..answer });
             }
             FetchResult::Failed(failure) => return Some(self.fail(failure, why)),
             FetchResult::Private(_) => return None,
         };
-        let Streaming { head, cache_policy, fill } = &*streaming;
-        let reader = fill.join()?;
-        let cache_status = CacheStatus { is_stored: true, ..cache_status };
+        let Streaming { head, cache_policy, fill, is_announced, .. } = &*streaming;
+        let reader = fill.join(fetch.clients.join())?;
+        let cache_status = CacheStatus { is_stored: *is_announced, ..cache_status };
         let age_s = cache_policy.age_s(self.0.clock.now_ms());
         let mut headers = head.answer(&self.0.name, &cache_status, Some(age_s));
         let (request_fields, fields) = (Map(request.headers), Map(&head.headers));
@@ -246,12 +252,12 @@ impl Edge {
         } else {
             response(head.status, headers, Body::Shared(reader))
         };
-        Some(Answer { response, cache_status, age_s: None })
+        Some(Answer { response, cache_status, age_s: None, fetch: Some(Arc::clone(fetch)) })
     }
 }
 
 /// Why a request goes to the origin.
-fn reason(found: &Found, now_ms: i64) -> Forwarded {
+pub(super) fn reason(found: &Found, now_ms: i64) -> Forwarded {
     match &found.stored {
         Some(stored) if stored.cache_policy.is_fresh(now_ms) => Forwarded::Request,
         Some(_) => Forwarded::Stale,

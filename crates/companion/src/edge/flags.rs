@@ -35,7 +35,8 @@ pub struct EdgeFlags {
     pub edge_name: String,
 
     /// Memory for stored responses. Up to the same amount again is used for bodies that are still
-    /// arriving, or that clients still read after the store has removed them.
+    /// arriving, or that clients still read after the store has removed them. Beyond that, each open
+    /// request takes up to 512 KiB for buffers.
     #[arg(
         long,
         env = "FAULTLINE_EDGE_STORE_BYTES",
@@ -65,7 +66,8 @@ pub struct EdgeFlags {
     pub edge_upload_bytes_max: u64,
 
     /// Maximum number of requests to each origin at once, each counted until its answer is complete.
-    /// Others wait, at most for --request-timeout, and then get 503.
+    /// A further one takes the place of a request whose clients have left. Otherwise it waits, at
+    /// most for --request-timeout, and then gets 503.
     #[arg(
         long,
         env = "FAULTLINE_EDGE_FETCHES_MAX",
@@ -86,19 +88,21 @@ pub struct EdgeFlags {
     )]
     pub edge_stale: Duration,
 
-    /// How long to store an error such as 404 if it sets no lifetime itself.
-    #[arg(
-        long,
-        env = "FAULTLINE_EDGE_NEGATIVE",
-        value_name = "TIME",
-        default_value = "5s",
-        value_parser = time
-    )]
-    pub edge_negative: Duration,
+    /// Guess a TTL from Last-Modified for a response that sets none, and revalidate it by that date.
+    /// Use this only if such responses are the same for all users. By default, the edge does so only
+    /// for a response with `Cache-Control: public`.
+    #[arg(long, env = "FAULTLINE_EDGE_GUESS_TTL")]
+    pub edge_guess_ttl: bool,
 
-    /// Token for purges and other changes at the edge, which are sent to the site's address. By
-    /// default, the companion makes a token and writes it to its log. Its own page on this machine
-    /// then needs none.
+    /// Store an error such as 404 for this long if it sets no TTL, and send it to all users. By
+    /// default, the edge stores it for 5s if it is `public` or with --edge-guess-ttl, and else not
+    /// at all.
+    #[arg(long, env = "FAULTLINE_EDGE_NEGATIVE", value_name = "TIME", value_parser = time)]
+    pub edge_negative: Option<Duration>,
+
+    /// Token for the addresses below /edge/ on the site's address. A client on this machine needs
+    /// it only for changes, such as a purge. By default, the companion makes a token and writes it
+    /// to its log. Its own page on this machine then needs none.
     #[arg(
         long,
         env = "FAULTLINE_EDGE_TOKEN",
@@ -124,11 +128,14 @@ impl EdgeFlags {
     /// What the standard leaves to the operator of a cache.
     pub fn rules(&self) -> Rules {
         let seconds = |time: Duration| u32::try_from(time.as_secs()).unwrap_or(u32::MAX);
+        let default = Rules::default();
         Rules {
-            negative_s: seconds(self.edge_negative),
+            guesses_ttl: self.edge_guess_ttl,
+            guesses_error_ttl: self.edge_negative.is_some(),
+            negative_s: self.edge_negative.map_or(default.negative_s, seconds),
             disconnected_s: seconds(self.edge_stale),
             keeps_cookies: self.edge_keep_cookies,
-            ..Rules::default()
+            ..default
         }
     }
 }

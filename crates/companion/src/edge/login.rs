@@ -9,9 +9,9 @@ use axum::http::StatusCode;
 use http_cache::policy::Fields;
 use hyper::client::conn::http1::SendRequest;
 
-use super::coalescing::lock;
 use super::upload::Upload;
 use super::upstream::Upstream;
+use crate::sync::lock;
 
 /// The beginnings of the names of these schemes. `nego` covers `Negotiate` and `Nego2`.
 const SCHEMES: [&[u8]; 3] = [b"kerberos", b"nego", b"ntlm"];

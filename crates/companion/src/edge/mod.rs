@@ -12,6 +12,9 @@
 //! - `tunnel`: it opens a WebSocket to the origin.
 //! - `refuse`: the edge itself responds with an error.
 //!
+//! Three limits keep one page from stopping the others: `crate::slots` for connections, `orphans` for requests to the
+//! origin, and `memory` for bodies.
+//!
 //! [`Edge`] is the handle for the rest of the program: purge, listen, ask in process.
 
 mod body;
@@ -23,6 +26,7 @@ mod events;
 mod fetch;
 pub(crate) mod fields;
 mod fill;
+mod filling;
 mod flags;
 #[doc(hidden)]
 pub mod forwarding;
@@ -31,7 +35,9 @@ mod head;
 mod hit;
 mod interim;
 mod login;
+mod memory;
 mod origin;
+mod orphans;
 mod pass;
 pub(crate) mod pool;
 pub(crate) mod proxying;
@@ -52,8 +58,9 @@ mod upstream;
 mod via_hyper;
 
 use std::net::IpAddr;
+use std::pin::pin;
 use std::sync::Arc;
-use std::sync::atomic::AtomicUsize;
+use std::sync::atomic::Ordering;
 use std::time::Instant;
 
 use axum::http::uri::PathAndQuery;
@@ -74,14 +81,16 @@ pub(crate) use tunnel::is_websocket;
 
 use body::Awaited;
 use clock::Clock;
-use coalescing::Fetches;
+use coalescing::{Fetch, Fetches};
 use events::Reporter;
 use fields::strip_connection;
 use forwarding::{Forwarding, Passed};
 use handover::Handover;
 use interim::Interim;
 use login::{Login, Pinned};
+use memory::Memory;
 use origin::{Failure, Origin};
+use orphans::Orphans;
 use proxying::Proxying;
 use store::Store;
 use upload::Upload;
@@ -91,6 +100,7 @@ use crate::limits::Limits;
 use crate::metrics::EdgeMetrics;
 use crate::open::Open;
 use crate::proxies::Proxies;
+use crate::slots::Slot;
 
 /// A handle to the edge. Clones are cheap, and share all state.
 #[derive(Debug, Clone)]
@@ -107,11 +117,8 @@ struct Inner {
     limits: Limits,
     store: Store,
     fetches: Fetches,
-    /// Bytes of all bodies in memory: stored, on their way from the origin, or gone from the store
-    /// and still read by a client.
-    bodies_bytes: Arc<AtomicUsize>,
-    /// The limit of those bytes. Above it, a further body is not stored.
-    bodies_bytes_max: u64,
+    orphans: Arc<Orphans>,
+    memory: Memory,
     /// Permits for WebSockets. They last long, so they take none from requests.
     tunnels: Arc<Semaphore>,
     proxies: Proxies,
@@ -157,7 +164,8 @@ impl Edge {
         let store = Store::new(flags.edge_store_bytes);
         let name = flags.edge_name.clone();
         let addresses = pool.as_ref().map_or(std::slice::from_ref(&origin), |pool| &pool.addresses);
-        let upstreams = Upstream::all(addresses, flags.edge_fetches_max, limits);
+        let orphans = Arc::default();
+        let upstreams = Upstream::all(addresses, flags.edge_fetches_max, limits, &orphans);
         let origin = Origin::new(upstreams, &name, patience, keeps_host);
         Self(Arc::new(Inner {
             name,
@@ -169,8 +177,8 @@ impl Edge {
             limits: limits.clone(),
             store,
             fetches: Fetches::default(),
-            bodies_bytes: Arc::default(),
-            bodies_bytes_max: flags.edge_store_bytes.saturating_mul(2),
+            orphans,
+            memory: Memory::new(flags.edge_store_bytes),
             tunnels: Arc::new(Semaphore::new(limits.connections_max)),
             proxies,
             passed,
@@ -209,6 +217,11 @@ impl Edge {
         self.0.reporter.listen()
     }
 
+    /// The proxies whose headers count.
+    pub(crate) fn proxies(&self) -> &Proxies {
+        &self.0.proxies
+    }
+
     /// Updates the gauge of stored bytes.
     fn count_bytes(&self) {
         let bytes = i64::try_from(self.0.store.bytes()).unwrap_or(i64::MAX);
@@ -227,30 +240,35 @@ impl Edge {
         }
     }
 
-    /// Sends a request to this edge within the process, as a client would over a socket.
+    /// Sends a request to this edge within the process, as a client would over a socket. The extensions of the response
+    /// say whether it is kept.
     pub async fn ask(&self, request: Request<()>) -> Response<Body> {
-        self.answer(
-            request.map(|()| Upload::default()),
-            None,
-            &Pinned::default(),
-            None,
-            &mut Forwarding::default(),
-            None,
-        )
-        .await
+        let Answer { mut response, cache_status, fetch, .. } = self
+            .answer(
+                request.map(|()| Upload::default()),
+                None,
+                &Pinned::default(),
+                None,
+                &mut Forwarding::default(),
+                None,
+            )
+            .await;
+        response.extensions_mut().insert(Kept { is_hit: cache_status.forwarded.is_none(), fetch });
+        response
     }
 
-    /// Answers any request; `peer` is the other end of its connection.
+    /// Answers any request; `client` is the other end of its connection, and that connection's slot.
     async fn answer(
         &self,
         request: Request<Upload>,
-        peer: Option<IpAddr>,
+        client: Option<(IpAddr, &Slot)>,
         pinned: &Pinned,
         interim: Option<&Interim>,
         forwarding: &mut Forwarding,
         handover: Option<Box<Handover>>,
-    ) -> Response<Body> {
+    ) -> Answer {
         let start = Instant::now();
+        let (peer, slot) = client.unzip();
         let (proxies, fields) = (&self.0.proxies, Map(request.headers()));
         let is_trusted = peer.is_some_and(|peer| proxies.trusts(peer));
         let site = self.site(&fields, is_trusted).filter(|_| names_one_host(&request));
@@ -276,30 +294,41 @@ impl Edge {
                     interim: None,
                     login: login.as_ref(),
                 };
-                match (parts.method.as_str(), upgrade) {
-                    ("CONNECT" | "TRACE", _) => self.refuse(StatusCode::NOT_IMPLEMENTED),
-                    ("GET", Some(client)) => self.tunnel(client_request, client).await,
-                    ("GET" | "HEAD", _) if !is_for_origin && login.is_none() => {
-                        let client_request = ClientRequest { interim, ..client_request };
-                        match handover {
-                            Some(handover) => {
-                                Box::pin(self.resume(client_request, *handover)).await
-                            }
-                            None => self.fetch(client_request).await,
+                let is_read = matches!(parts.method.as_str(), "GET" | "HEAD");
+                let uses_store = is_read && !is_for_origin && login.is_none() && upgrade.is_none();
+                let answer = pin!(async {
+                    match (parts.method.as_str(), upgrade, handover) {
+                        ("CONNECT" | "TRACE", ..) => self.refuse(StatusCode::NOT_IMPLEMENTED),
+                        ("GET", Some(client), _) => self.tunnel(client_request, client).await,
+                        (.., Some(handover)) if uses_store => {
+                            let client_request = ClientRequest { interim, ..client_request };
+                            Box::pin(self.resume(client_request, *handover)).await
                         }
+                        _ if uses_store => {
+                            self.fetch(ClientRequest { interim, ..client_request }).await
+                        }
+                        _ if is_read => self.pass(client_request, body, Forwarded::Bypass).await,
+                        _ => self.pass(client_request, body, Forwarded::Method).await,
                     }
-                    ("GET" | "HEAD", _) => self.pass(client_request, body, Forwarded::Bypass).await,
-                    _ => self.pass(client_request, body, Forwarded::Method).await,
+                });
+                match slot {
+                    Some(slot) => {
+                        slot.set_page(is_read.then_some(path.as_str()));
+                        let answer = slot.wait(answer).await;
+                        answer.unwrap_or_else(|| self.shed(client_request, uses_store))
+                    }
+                    None => answer.await,
                 }
             }
             _ => self.refuse(StatusCode::BAD_REQUEST),
         };
-        self.report(start, &parts.method, &parts.uri, answer)
+        self.report(start, &parts.method, &parts.uri, &answer);
+        answer
     }
 
     /// Counts an answer, and sends it to listeners.
-    fn report(&self, start: Instant, method: &Method, uri: &Uri, answer: Answer) -> Response<Body> {
-        let Answer { response, cache_status, age_s } = answer;
+    fn report(&self, start: Instant, method: &Method, uri: &Uri, answer: &Answer) {
+        let &Answer { ref response, cache_status, age_s, .. } = answer;
         let reporter = &self.0.reporter;
         reporter.metrics().answered(Outcome::of(&cache_status));
         if reporter.has_listeners() {
@@ -313,7 +342,6 @@ impl Edge {
                 first_byte_us: u64::try_from(start.elapsed().as_micros()).unwrap_or(u64::MAX),
             });
         }
-        response
     }
 
     /// The site of a request. The demo origin builds no links and needs none, so the lab and a
@@ -330,6 +358,21 @@ impl Edge {
         } else {
             RequestDirectives::default()
         }
+    }
+}
+
+/// Whether a response is in the store.
+#[derive(Debug, Clone)]
+pub(crate) struct Kept {
+    is_hit: bool,
+    fetch: Option<Arc<Fetch>>,
+}
+
+impl Kept {
+    /// The answer, which is final once the body has ended.
+    pub(crate) fn get(&self) -> bool {
+        self.is_hit
+            || self.fetch.as_ref().is_some_and(|fetch| fetch.is_stored.load(Ordering::Relaxed))
     }
 }
 
@@ -353,6 +396,8 @@ struct Answer {
     cache_status: CacheStatus,
     /// The age of what was stored, in seconds.
     age_s: Option<u64>,
+    /// The fetch that may store the response.
+    fetch: Option<Arc<Fetch>>,
 }
 
 /// Whether a request names exactly one host. HTTP/1.0 may name none (RFC 9112 §3.2).

@@ -58,6 +58,9 @@ pub enum Failure {
     /// No permit for the request became free.
     #[error("too many requests to the origin at once: try again later")]
     Busy,
+    /// The edge ended the wait, because another client needed the connection.
+    #[error("the origin has not answered yet, and the edge has too many open connections")]
+    Shed,
     /// It answered a coalesced request with this error.
     #[error("the origin answered with an error: {0}")]
     Fault(StatusCode),

@@ -1,16 +1,21 @@
 //! Requests that bypass the cache: unsafe methods, and reads that only the origin can answer.
 
+use std::sync::Arc;
+
 use axum::http::{Response, StatusCode, header};
 use http_cache::policy::{self, CacheStatus, Forwarded, invalidation};
 use hyper::body::Body as _;
+use tokio::time::sleep;
 
 use super::body::Awaited;
 use super::fields::Map;
 use super::head::Head;
 use super::origin::Failure;
+use super::orphans::Clients;
 use super::stored::response;
 use super::upload::Upload;
 use super::{Answer, Body, ClientRequest, Edge, Purge, forwarding};
+use crate::slots::GRACE;
 
 impl Edge {
     /// Asks the origin for one client.
@@ -46,6 +51,8 @@ impl Edge {
         let (edge, method, site) = (self.clone(), request.method.clone(), request.site.to_owned());
         let (path, mut headers) = (request.path.clone(), request.headers.clone());
         let login = request.login.cloned();
+        let clients = Arc::<Clients>::default();
+        let _client = clients.join();
         let change = self.spawn_background(async move {
             let request = ClientRequest {
                 method: &method,
@@ -55,7 +62,16 @@ impl Edge {
                 interim: None,
                 login: login.as_ref(),
             };
-            let answer = edge.request_origin(request, body).await;
+            let evicted = async {
+                // A healthy origin finishes a write whose client has left.
+                sleep(GRACE).await;
+                edge.0.orphans.evicted(&clients).await;
+            };
+            let answer = tokio::select! {
+                biased;
+                answer = edge.request_origin(request, body) => answer,
+                () = evicted => Err(Failure::Shed),
+            };
             // The answer may name what was changed by the origin's host, or by the site's.
             headers.append(header::HOST, edge.0.origin.upstreams[0].host.clone());
             if let Some(host) = headers.get(forwarding::HOST).cloned() {
@@ -91,6 +107,6 @@ impl Edge {
         let head = Head::new(parts.status, parts.headers, false);
         let headers = head.into_answer(&self.0.name, &cache_status);
         let response = response(parts.status, headers, Body::Passing(body));
-        Answer { response, cache_status, age_s: None }
+        Answer { response, cache_status, age_s: None, fetch: None }
     }
 }

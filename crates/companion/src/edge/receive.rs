@@ -3,21 +3,22 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::UNIX_EPOCH;
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, Response, StatusCode, header};
-use bytes::Bytes;
-use http_body_util::BodyExt;
-use http_cache::policy::{self, CachePolicy, Exchange, Fault, Forwarded, Refusal, validation};
+use http_cache::policy::{
+    self, CachePolicy, Exchange, Fault, Forwarded, Refusal, Rules, validation,
+};
 use http_cache::reasons::refusal_word;
 use hyper::body::Body as _;
 use tokio::task::JoinHandle;
-use tokio::time::{Instant, sleep};
+use tokio::time::sleep;
 
 use super::body::Awaited;
 use super::coalescing::{Fetch, FetchResult, ReuseReason, Streaming};
 use super::fields::Map;
-use super::fill::{End, Fill};
+use super::fill::Fill;
+use super::filling::{FetchGuard, Storable};
 use super::handover::Handover;
 use super::head::Head;
 use super::origin::Failure;
@@ -27,11 +28,9 @@ use super::{Answer, ClientRequest, Edge, relay};
 
 /// How long the edge does not contact the origin after a failure, if a stale response can be served meanwhile.
 const BACKOFF_MS: i64 = 1_000;
-/// The least rate of a body that is not stored, in bytes per second. A slower client does not hold up the others.
-const MIN_BYTES_PER_SECOND: u64 = 100_000;
 /// How long requests for an address are not coalesced after a private response (hit-for-miss). A response that can be
 /// stored ends this at once.
-const PRIVATE_MS: i64 = 120_000;
+pub(super) const PRIVATE_MS: i64 = 120_000;
 /// The least extension of that time that is worth a write to the store.
 const PRIVATE_STEP_MS: i64 = 1_000;
 /// The least skew at which the origin's clock counts as behind. `Date` has only whole seconds.
@@ -50,9 +49,6 @@ pub struct FetchOptions {
     pub private_until_ms: Option<i64>,
 }
 
-/// A response to store, and its unread body.
-type Storable = (Arc<Streaming>, Awaited);
-
 impl Edge {
     /// Starts a fetch in a task of its own, so that it does not end with the client that caused it.
     pub(super) fn fetch_shared(&self, fetch: &Arc<Fetch>, request: ClientRequest<'_>) {
@@ -70,7 +66,12 @@ impl Edge {
                 interim,
                 login: None,
             };
-            if let Some(storable) = edge.run_fetch(fetch, request, FetchOptions::default()).await {
+            let storable = tokio::select! {
+                biased;
+                storable = edge.run_fetch(fetch, request, FetchOptions::default()) => storable,
+                () = guard.evicted() => None,
+            };
+            if let Some(storable) = storable {
                 guard.fill(storable).await;
             }
         });
@@ -103,6 +104,7 @@ impl Edge {
             store.insert_private(found.key.clone(), until_ms, false);
         }
         let fetch = self.0.fetches.start_late(found.key, request.headers.clone(), purges);
+        let _waiting = fetch.wait();
         let guard = FetchGuard { edge: self.clone(), fetch: Arc::clone(&fetch) };
         let answer = async {
             let (socket, permit) = sent?;
@@ -163,7 +165,8 @@ impl Edge {
                 .find(request.site, request.path.as_str(), request.headers, requested_ms)
                 .stored;
         }
-        let mut conditional = old.as_ref().and_then(|old| with_conditions(&headers, old));
+        let mut conditional =
+            old.as_ref().and_then(|old| with_conditions(&self.0.rules, &headers, old));
         let answer = loop {
             let headers = conditional.as_ref().unwrap_or(&headers);
             let answer =
@@ -182,7 +185,7 @@ impl Edge {
         };
         match (answer, old) {
             (Ok(response), Some(old))
-                if is_fault(response.status()) && self.outlives(&old, Fault::Error) =>
+                if is_fault(response.status()) && self.outlives(fetch, &old, Fault::Error) =>
             {
                 fetch.finish(FetchResult::Stored(
                     old,
@@ -193,7 +196,7 @@ impl Edge {
             (
                 Err(Failure::Unreachable | Failure::Disconnected | Failure::Late | Failure::Busy),
                 Some(old),
-            ) if self.outlives(&old, Fault::Disconnected) => {
+            ) if self.outlives(fetch, &old, Fault::Disconnected) => {
                 fetch.finish(FetchResult::Stored(old, ReuseReason::Disconnected));
             }
             (Err(failure), _) => fetch.finish(FetchResult::Failed(failure)),
@@ -202,11 +205,12 @@ impl Edge {
     }
 
     /// Whether a stale response may be served although the origin failed. If so, the edge backs off from the origin.
-    fn outlives(&self, old: &Stored, fault: Fault) -> bool {
+    fn outlives(&self, fetch: &Fetch, old: &Stored, fault: Fault) -> bool {
         let now_ms = self.0.clock.now_ms();
         let outlives = old.cache_policy.outlives(fault, now_ms);
         if outlives {
             old.back_off(now_ms + BACKOFF_MS);
+            fetch.is_stored.store(!fetch.is_invalidated(), Ordering::Relaxed);
         }
         outlives
     }
@@ -236,11 +240,11 @@ impl Edge {
         fetch.withhold(&headers);
         let head = Head::new(status, headers, true);
         let stored = Arc::new(Stored::new(head, cache_policy, old.body.clone()));
-        self.keep(fetch, || match kept {
-            Ok(_) => self.0.store.insert(&fetch.key, &fetch.request_headers, Arc::clone(&stored)),
+        match kept {
+            Ok(_) => self.store(fetch, Arc::clone(&stored)),
             Err(refusal) if refusal.is_of_request() => {}
-            Err(_) => _ = self.0.store.remove(fetch.key.path()),
-        });
+            Err(_) => self.keep(fetch, || _ = self.0.store.remove(fetch.key.path())),
+        }
         let how = kept.map_or_else(
             |why| ReuseReason::ValidatedForOne(why.word()),
             |_| ReuseReason::Validated,
@@ -316,8 +320,17 @@ impl Edge {
                 }
                 fetch.withhold(&parts.headers);
                 let head = Head::new(status, parts.headers, true);
-                let fill = Fill::new(length, Arc::clone(&self.0.bodies_bytes));
-                let streaming = Arc::new(Streaming { head, cache_policy, fill });
+                let mut buffer = self.0.memory.buffer();
+                let has_room = length.is_none_or(|length| buffer.reserve(length as usize));
+                if !has_room {
+                    fetch.detail.get_or_init(|| "no-room");
+                }
+                // The address may be marked because its last body, without a length too, grew too large.
+                let is_likely = length.is_some() || options.private_until_ms.is_none();
+                let is_announced = has_room && is_likely && !fetch.is_invalidated();
+                let fill = Fill::new(length, buffer);
+                let streaming =
+                    Arc::new(Streaming { head, cache_policy, fill, has_room, is_announced });
                 fetch.finish(FetchResult::Streaming(Arc::clone(&streaming)));
                 return Some((streaming, body));
             }
@@ -333,115 +346,24 @@ impl Edge {
             if options.private_until_ms.is_none_or(|old_ms| until_ms - old_ms >= PRIVATE_STEP_MS) {
                 let is_relayed = kept.is_err_and(|refusal| refusal.word() == why)
                     && relay::body_length(status.as_u16(), &Map(answer.headers())).is_some();
-                self.keep(fetch, || {
-                    self.0.store.insert_private(fetch.key.clone(), until_ms, is_relayed)
-                });
+                self.mark_private(fetch, until_ms, is_relayed);
             }
         }
         fetch.finish_private(answer, why);
         None
     }
 
-    /// Reads a body for all its readers, and stores it if its last byte comes.
-    async fn fill(&self, fetch: &Arc<Fetch>, streaming: &Streaming, mut body: Awaited) {
-        let Streaming { head, cache_policy, fill } = streaming;
-        let mut filling = Filling { edge: self, fill, length: 0, is_passing: false };
-        let start = Instant::now() + self.0.limits.request_timeout;
-        let store = |last: &Bytes| {
-            if let Some(whole) = fill.whole(last) {
-                let stored = Arc::new(Stored::new(head.clone(), *cache_policy, whole));
-                let insert = || self.0.store.insert(&fetch.key, &fetch.request_headers, stored);
-                self.keep(fetch, insert);
-            }
-        };
-        while let Some(frame) = body.frame().await {
-            let Ok(frame) = frame else {
-                return;
-            };
-            let Ok(part) = frame.into_data() else {
-                continue;
-            };
-            let is_kept = filling.has_room(part.len());
-            if !is_kept {
-                self.0.fetches.stop_sharing(fetch);
-            }
-            // Stored before a client can see the end of the body, so that its next request is a hit.
-            let is_last = body.is_end_stream();
-            if is_last && is_kept {
-                store(&part);
-            }
-            fill.push(part, is_kept);
-            if is_last {
-                return fill.end(End::Whole);
-            }
-            let deadline = start + Duration::from_secs(filling.length / MIN_BYTES_PER_SECOND);
-            if !fill.has_room(deadline).await {
-                return;
-            }
-        }
-        store(&Bytes::new());
-        fill.end(End::Whole);
+    /// Marks an address as private, so that its requests are not coalesced for a while.
+    pub(super) fn mark_private(&self, fetch: &Fetch, until_ms: i64, is_relayed: bool) {
+        self.keep(fetch, || self.0.store.insert_private(fetch.key.clone(), until_ms, is_relayed));
     }
-}
 
-/// Closes a fetch when it is dropped, however the fetch ended.
-struct FetchGuard {
-    edge: Edge,
-    fetch: Arc<Fetch>,
-}
-
-impl FetchGuard {
-    /// Reads the body for as long as the store or a client wants it.
-    async fn fill(self, (streaming, mut body): Storable) {
-        let Self { edge, fetch } = &self;
-        let counted = body.counted.take();
-        let watch_origin = async {
-            // Later requests do not join a body that a frozen origin may never finish.
-            if let Some(counted) = &counted {
-                counted.replaceable(&[]).await;
-                edge.0.fetches.stop_sharing(fetch);
-            }
-            std::future::pending().await
-        };
-        tokio::select! {
-            biased;
-            () = edge.fill(fetch, &streaming, body) => {}
-            () = streaming.fill.abandoned() => {}
-            () = watch_origin => {}
-        }
-    }
-}
-
-impl Drop for FetchGuard {
-    fn drop(&mut self) {
-        self.edge.0.fetches.close(&self.fetch);
-    }
-}
-
-/// A body that is arriving. If this is dropped before the end, its readers see it cut off.
-struct Filling<'a> {
-    edge: &'a Edge,
-    fill: &'a Fill,
-    /// Its bytes so far.
-    length: u64,
-    /// Whether there was no room for it, so that it is only passed on.
-    is_passing: bool,
-}
-
-impl Filling<'_> {
-    /// Counts more bytes, and returns whether the body can still be stored.
-    fn has_room(&mut self, more: usize) -> bool {
-        self.length += more as u64;
-        let all = self.edge.0.bodies_bytes.load(Ordering::Relaxed) + more;
-        self.is_passing |=
-            self.length > self.edge.0.object_bytes_max || all as u64 > self.edge.0.bodies_bytes_max;
-        !self.is_passing
-    }
-}
-
-impl Drop for Filling<'_> {
-    fn drop(&mut self) {
-        self.fill.end(End::CutOff);
+    /// Stores a fetch's response, unless a purge has invalidated the fetch.
+    pub(super) fn store(&self, fetch: &Fetch, stored: Arc<Stored>) {
+        self.keep(fetch, || {
+            self.0.store.insert(&fetch.key, &fetch.request_headers, stored);
+            fetch.is_stored.store(true, Ordering::Relaxed);
+        });
     }
 }
 
@@ -452,13 +374,13 @@ fn date_ms(answer: &HeaderMap) -> Option<i64> {
 }
 
 /// The request with the validators of what is stored, if any can confirm it for this request.
-fn with_conditions(request: &HeaderMap, old: &Stored) -> Option<HeaderMap> {
+fn with_conditions(rules: &Rules, request: &HeaderMap, old: &Stored) -> Option<HeaderMap> {
     if !validation::can_confirm(old.head.status.as_u16()) {
         return None;
     }
     let mut conditional = None;
     for (name, value) in
-        validation::conditions_for(&Map(request), &Map(&old.head.headers), &old.cache_policy)
+        validation::conditions_for(rules, &Map(request), &Map(&old.head.headers), &old.cache_policy)
     {
         conditional
             .get_or_insert_with(|| request.clone())

@@ -2,13 +2,14 @@
 
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use bytes::Bytes;
-use http_cache::policy::{CacheStatus, Forwarded};
+use http_cache::policy::{CacheStatus, Fault, Forwarded};
 
 use super::events::FAILED;
+use super::fetch::reason;
 use super::head::{CACHE_STATUS, cache_status_header};
 use super::origin::Failure;
 use super::stored::response;
-use super::{Answer, Body, Edge};
+use super::{Answer, Body, ClientRequest, Edge};
 
 impl Edge {
     /// Refuses a request without contacting the origin.
@@ -35,7 +36,7 @@ impl Edge {
             Failure::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
             Failure::Malformed => StatusCode::BAD_REQUEST,
             Failure::Loop => StatusCode::LOOP_DETECTED,
-            Failure::Busy => StatusCode::SERVICE_UNAVAILABLE,
+            Failure::Busy | Failure::Shed => StatusCode::SERVICE_UNAVAILABLE,
             Failure::Fault(status) => status,
         };
         let upstreams = &self.0.origin.upstreams;
@@ -49,6 +50,26 @@ impl Edge {
         )
     }
 
+    /// Ends a request's wait, because its connection is needed: with a stale response if the origin allows one.
+    pub(super) fn shed(&self, request: ClientRequest<'_>, uses_store: bool) -> Answer {
+        if !request.method.is_safe() {
+            // The origin may have carried it out, and 503 would invite a retry.
+            let text = format!("{}\n", Failure::Shed);
+            return self.error_response(StatusCode::GATEWAY_TIMEOUT, text, Forwarded::Method);
+        }
+        if !uses_store {
+            return self.fail(Failure::Shed, Forwarded::Bypass);
+        }
+        let now_ms = self.0.clock.now_ms();
+        let found = self.0.store.find(request.site, request.path.as_str(), request.headers, now_ms);
+        match &found.stored {
+            Some(stored) if stored.cache_policy.outlives(Fault::Disconnected, now_ms) => {
+                self.serve(stored, request, Some("overloaded"))
+            }
+            _ => self.fail(Failure::Shed, reason(&found, now_ms)),
+        }
+    }
+
     fn error_response(&self, status: StatusCode, text: String, why: Forwarded) -> Answer {
         let cache_status =
             CacheStatus { forwarded: Some(why), detail: Some(FAILED), ..CacheStatus::default() };
@@ -58,6 +79,6 @@ impl Edge {
         headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
         headers.insert(CACHE_STATUS, cache_status_header("", &self.0.name, &cache_status));
         let response = response(status, headers, Body::Whole(Bytes::from(text)));
-        Answer { response, cache_status, age_s: None }
+        Answer { response, cache_status, age_s: None, fetch: None }
     }
 }

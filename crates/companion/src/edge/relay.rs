@@ -9,6 +9,7 @@ use std::mem::MaybeUninit;
 use std::net::IpAddr;
 use std::pin::{Pin, pin};
 use std::str::from_utf8;
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::http::{Request, StatusCode};
@@ -19,7 +20,7 @@ use tokio::io::AsyncWriteExt;
 use tokio::time::{Instant, Sleep, sleep};
 
 use super::connection::{Connection, FIELDS_MAX};
-use super::direct::{self, watch_client, write_date, write_field, write_status};
+use super::direct::{self, await_body, watch_client, write_date, write_field, write_status};
 use super::fields::Lines;
 use super::forwarding::{self, Forwarding};
 use super::handover::Handover;
@@ -158,7 +159,9 @@ impl Relay {
                 with_timeout(&mut self.deadline, read_timeout, socket.exchange(&self.out)).await?;
             Ok((socket, permit))
         };
-        let sent = watch_client(client, None, pin!(exchange)).await?;
+        let slot = Arc::clone(&client.slot);
+        let sent = watch_client(client, None, slot.wait(pin!(exchange))).await?;
+        let sent = sent.unwrap_or(Err(Failure::Shed));
         let passing = sent
             .as_ref()
             .ok()
@@ -178,7 +181,7 @@ impl Relay {
         client.wire.write_all(&self.out).await?;
         while left > 0 {
             let part = with_timeout(&mut self.deadline, read_timeout, socket.receive(left));
-            watch_client(client, None, pin!(part)).await?.map_err(io::Error::other)??;
+            await_body(client, pin!(part)).await?.map_err(io::Error::other)??;
             left -= socket.read.len() as u64;
             client.wire.write_all(&socket.read).await?;
         }

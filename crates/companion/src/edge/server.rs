@@ -69,7 +69,8 @@ impl EdgeServer {
     /// Serves until `stop` is called and the connections have drained.
     pub async fn serve(self, stop: CancellationToken) {
         let Self { edge, listener, demo_origin, limits, open, .. } = self;
-        let serve_one = |peer: SocketAddr, wire| edge.clone().handle_connection(peer.ip(), wire);
+        let serve_one =
+            |peer: SocketAddr, wire, slot| edge.clone().handle_connection(peer.ip(), wire, slot);
         let own = accept::accept_loop(listener, serve_one, &limits, open, stop.cancelled());
         let demo = async {
             if let Some(listener) = demo_origin {

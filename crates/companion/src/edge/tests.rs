@@ -68,5 +68,5 @@ async fn a_miss_just_before_another_fetch_ends_opens_no_second_fetch() {
     assert!(second_answer(&edge, 0).await.1);
     assert!(edge.join_or_start(asked, miss, Coalesce::IfFresh(now_ms)).is_none());
     let validation = edge.join_or_start(asked, find(), Coalesce::IfFresh(now_ms));
-    assert!(matches!(validation, Some(Role::Leader(_))));
+    assert!(matches!(validation, Some(Role::Leader(..))));
 }

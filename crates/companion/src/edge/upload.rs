@@ -43,6 +43,7 @@ impl Upload {
         let bytes = part.data_ref().map_or(0, Bytes::len) as u64;
         self.left = self.left.checked_sub(bytes).ok_or(Failure::TooLarge)?;
         self.advance(bytes);
+        self.turn.iter().for_each(|turn| turn.slot.restart_wait());
         Ok(())
     }
 

@@ -1,5 +1,6 @@
 //! The connections to one origin, and the limit on its requests.
 
+use std::pin::pin;
 use std::sync::{Arc, Mutex, Once, Weak};
 use std::time::{Duration, Instant};
 
@@ -14,13 +15,15 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{sleep, timeout};
 use tower::ServiceExt;
 
-use super::coalescing::lock;
 use super::handover::Replay;
 use super::login::Login;
 use super::origin::{Address, Failure};
+use super::orphans::Orphans;
 use super::socket::{Socket, Stream};
 use super::upload::Upload;
 use crate::limits::Limits;
+use crate::slots::RETRY;
+use crate::sync::lock;
 use crate::tls;
 
 /// How long an unused connection is kept, at least. Origins hang up on idle ones, mostly later.
@@ -50,8 +53,8 @@ pub struct Upstream {
     wait: Duration,
     /// The permits of requests, each held until the response is complete.
     permits: Arc<Semaphore>,
-    /// The permits of waiting requests, as many as there may be clients. So abandoned fetches do not pile up.
-    queue: Semaphore,
+    /// The requests that give up their permits for waiting ones.
+    orphans: Arc<Orphans>,
     /// Unused connections with the time of their last use, the latest last.
     idle: Mutex<Vec<(SendRequest<Upload>, Instant)>>,
     /// The same for the relay.
@@ -89,7 +92,12 @@ impl Drop for Lease {
 
 impl Upstream {
     /// One for each address, for at most `fetches_max` requests at once.
-    pub fn all(addresses: &[Address], fetches_max: usize, limits: &Limits) -> Vec<Arc<Self>> {
+    pub fn all(
+        addresses: &[Address],
+        fetches_max: usize,
+        limits: &Limits,
+        orphans: &Arc<Orphans>,
+    ) -> Vec<Arc<Self>> {
         let mut tcp = HttpConnector::new();
         tcp.set_nodelay(true);
         tcp.enforce_http(false);
@@ -108,7 +116,7 @@ impl Upstream {
             http: http.clone(),
             wait: limits.request_timeout,
             permits: Arc::new(Semaphore::new(fetches_max)),
-            queue: Semaphore::new(limits.connections_max),
+            orphans: Arc::clone(orphans),
             idle: Mutex::default(),
             sockets: Mutex::default(),
             sweeper: Once::new(),
@@ -127,8 +135,18 @@ impl Upstream {
         if let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() {
             return Ok(permit);
         }
-        let _waiting = self.queue.try_acquire().map_err(|_| Failure::Busy)?;
-        let permit = timeout(self.wait, Arc::clone(&self.permits).acquire_owned()).await;
+        let waiter = self.orphans.waiter();
+        let acquire = async {
+            let mut permit = pin!(Arc::clone(&self.permits).acquire_owned());
+            loop {
+                waiter.evict_one();
+                if let Ok(permit) = timeout(RETRY, &mut permit).await {
+                    return permit;
+                }
+            }
+        };
+        // Boxed, because every request would otherwise carry the room for this wait.
+        let permit = Box::pin(timeout(self.wait, acquire)).await;
         permit.ok().and_then(Result::ok).ok_or(Failure::Busy)
     }
 

@@ -21,9 +21,11 @@ use tokio::time::{Instant, timeout};
 use super::connection::{Connection, READ_BYTES};
 use super::forwarding::Forwarding;
 use super::interim::InterimQueue;
+use super::origin::Failure;
 use super::upload::Upload;
 use super::{Body, Edge};
 use crate::accept;
+use crate::slots::Slot;
 
 /// Lets hyper answer the request whose head has so many bytes. Returns the connection if it stays open.
 pub async fn serve(
@@ -33,6 +35,7 @@ pub async fn serve(
 ) -> hyper::Result<Option<Connection>> {
     let Connection { peer, end, .. } = connection;
     let pinned = &connection.pinned.clone();
+    let slot = &Arc::clone(&connection.slot);
     let (stages, interim_queue) = (Arc::<Stages>::default(), InterimQueue::default());
     let wire = HyperIo {
         connection,
@@ -41,7 +44,8 @@ pub async fn serve(
         interim_queue: interim_queue.clone(),
     };
     let service = service_fn(|request: Request<Incoming>| {
-        let turn = stages.begin();
+        let turn =
+            Turn { stages: Arc::clone(&stages), number: stages.begin(), slot: Arc::clone(slot) };
         // Clients of HTTP/1.0 know no interim responses (RFC 9110 §15.2).
         let interim = (request.version() == Version::HTTP_11).then(|| interim_queue.open());
         let request = request.map(|body| Upload::new(body, edge.0.upload_bytes_max, turn.clone()));
@@ -49,20 +53,24 @@ pub async fn serve(
             let mut response = edge
                 .answer(
                     request,
-                    Some(peer),
+                    Some((peer, slot)),
                     pinned,
                     interim.as_ref(),
                     &mut Forwarding::default(),
                     None,
                 )
-                .await;
+                .await
+                .response;
             if let Some(interim) = interim {
                 interim.close().await;
             }
             if response.status() == StatusCode::SWITCHING_PROTOCOLS {
                 // All that follows is read as one request without an end.
                 turn.stages.begin();
-            } else if end <= Instant::now() || response.status() == StatusCode::PAYLOAD_TOO_LARGE {
+            } else if end <= Instant::now()
+                || slot.is_closing()
+                || response.status() == StatusCode::PAYLOAD_TOO_LARGE
+            {
                 response
                     .headers_mut()
                     .insert(header::CONNECTION, HeaderValue::from_static("close"));
@@ -121,8 +129,9 @@ struct Stages {
 }
 
 impl Stages {
-    fn begin(self: &Arc<Self>) -> Turn {
-        Turn { stages: Arc::clone(self), number: self.begun.fetch_add(1, SeqCst) + 1 }
+    /// Counts a further request, and returns its number.
+    fn begin(&self) -> u64 {
+        self.begun.fetch_add(1, SeqCst) + 1
     }
 
     fn is_latest(&self, stage: &AtomicU64) -> bool {
@@ -135,6 +144,8 @@ impl Stages {
 pub struct Turn {
     stages: Arc<Stages>,
     number: u64,
+    /// The connection's slot.
+    pub slot: Arc<Slot>,
 }
 
 impl Turn {
@@ -158,7 +169,10 @@ impl http_body::Body for ResponseBody {
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
     ) -> Poll<Option<io::Result<Frame<Bytes>>>> {
-        Pin::new(&mut self.body).poll_frame(context).map_err(io::Error::other)
+        let polled = Pin::new(&mut self.body).poll_frame(context);
+        let frame = ready!(self.turn.slot.poll_wait(context, polled));
+        Poll::Ready(frame.unwrap_or_else(|| Some(Err(Failure::Shed.into()))))
+            .map_err(io::Error::other)
     }
 
     fn is_end_stream(&self) -> bool {

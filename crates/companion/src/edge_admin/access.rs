@@ -1,5 +1,5 @@
-//! Who may change something at the edge: a client with the token. If none was set, also this
-//! companion's own page, on the machine on which it runs.
+//! Who may use the addresses below `/edge/`: a client with the token. A client on this machine reads without it. If no
+//! token was set, the companion's own page on this machine may also change something.
 
 use axum::extract::Request;
 use axum::http::{HeaderMap, StatusCode, header};
@@ -7,8 +7,10 @@ use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
 
 use super::Refusal;
+use super::local::is_local;
 use crate::error::ServeError;
-use crate::socket::{Origins, Peer};
+use crate::proxies::Proxies;
+use crate::socket::Origins;
 
 /// Log filters name this target, so it does not follow the module's path.
 const LOG_TARGET: &str = "companion::edge_desk::access";
@@ -24,6 +26,7 @@ pub struct Access {
     /// Whether the operator chose the token, and so knows it.
     is_set: bool,
     origins: Origins,
+    proxies: Proxies,
 }
 
 impl Access {
@@ -32,44 +35,19 @@ impl Access {
     /// # Errors
     ///
     /// When the system has no random bytes.
-    pub fn new(set: Option<&str>, origins: Origins) -> Result<Self, ServeError> {
+    pub fn new(set: Option<&str>, origins: Origins, proxies: Proxies) -> Result<Self, ServeError> {
         let made = match set {
             Some(_) => String::new(),
             None => {
                 let mut bytes = [0; TOKEN_BYTES];
                 getrandom::fill(&mut bytes)?;
                 let token: String = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
-                tracing::info!(target: LOG_TARGET, %token, "made a token for changes at the edge");
+                tracing::info!(target: LOG_TARGET, %token, "made a token for the addresses below /edge/");
                 token
             }
         };
         let token = digest(set.unwrap_or(&made).as_bytes());
-        Ok(Self { token, is_set: set.is_some(), origins })
-    }
-
-    /// Whether a request may purge and publish.
-    ///
-    /// # Errors
-    ///
-    /// The refusal, with its reason.
-    pub fn may_change(&self, request: &Request) -> Result<(), Refusal> {
-        let headers = request.headers();
-        self.may_read(headers)?;
-        if self.has_token(headers) || (!self.is_set && is_own_local_page(request)) {
-            return Ok(());
-        }
-        let why = if self.is_set {
-            "this needs the token of --edge-token, as in Authorization: Bearer TOKEN"
-        } else {
-            "this needs the token that the companion wrote to its log when it started, as in \
-             Authorization: Bearer TOKEN"
-        };
-        Err(Refusal(StatusCode::UNAUTHORIZED, why.to_owned()))
-    }
-
-    fn has_token(&self, headers: &HeaderMap) -> bool {
-        let token = headers.get(header::AUTHORIZATION).and_then(bearer);
-        token.is_some_and(|token| digest(token).ct_eq(&self.token).into())
+        Ok(Self { token, is_set: set.is_some(), origins, proxies })
     }
 
     /// Whether a request may read. Pages of other origins may not: a browser would send their requests from its user's
@@ -78,34 +56,45 @@ impl Access {
     /// # Errors
     ///
     /// The refusal, with its reason.
-    pub fn may_read(&self, headers: &HeaderMap) -> Result<(), Refusal> {
+    pub fn may_read(&self, request: &Request) -> Result<(), Refusal> {
+        let headers = request.headers();
         // With a read, browsers may omit `Origin`, but they send `Sec-Fetch-Site`.
         let is_cross_site = headers.get("sec-fetch-site").is_some_and(|site| site == "cross-site");
         if is_cross_site && !headers.contains_key(header::ORIGIN) {
             let why = "pages of other sites may not use this edge".to_owned();
             return Err(Refusal(StatusCode::FORBIDDEN, why));
         }
-        // An attacker's domain may resolve to this server. Its page then counts as ours, and may
-        // read the response (DNS rebinding).
-        if !headers.contains_key(header::ORIGIN)
-            && !self.origins.is_known_host(headers)
-            && !self.has_token(headers)
-        {
-            let why = "use the IP address of this machine or localhost, or start the companion \
-                       with --allow-origin and the address that you use";
-            return Err(Refusal(StatusCode::FORBIDDEN, why.to_owned()));
-        }
-        self.origins.check(headers).map_err(|why| Refusal(StatusCode::FORBIDDEN, why))
+        self.origins.check(headers).map_err(|why| Refusal(StatusCode::FORBIDDEN, why))?;
+        self.needs_token(headers, is_local(request, &self.proxies))
     }
-}
 
-/// Whether the companion's own page sent this, from this machine. Its origin has already been checked.
-fn is_own_local_page(request: &Request) -> bool {
-    let is_loopback = |Peer(peer): &Peer| peer.ip().to_canonical().is_loopback();
-    let headers = request.headers();
-    let is_page = headers.contains_key(header::ORIGIN)
-        || headers.get("sec-fetch-site").is_some_and(|site| site == "same-origin");
-    is_page && request.extensions().get().is_some_and(is_loopback)
+    /// Whether a request may purge and publish.
+    ///
+    /// # Errors
+    ///
+    /// The refusal, with its reason.
+    pub fn may_change(&self, request: &Request) -> Result<(), Refusal> {
+        self.may_read(request)?;
+        // A reader without the token is on this machine.
+        let headers = request.headers();
+        let is_page = headers.contains_key(header::ORIGIN)
+            || headers.get("sec-fetch-site").is_some_and(|site| site == "same-origin");
+        self.needs_token(headers, is_page && !self.is_set)
+    }
+
+    fn needs_token(&self, headers: &HeaderMap, is_exempt: bool) -> Result<(), Refusal> {
+        let token = headers.get(header::AUTHORIZATION).and_then(bearer);
+        if is_exempt || token.is_some_and(|token| digest(token).ct_eq(&self.token).into()) {
+            return Ok(());
+        }
+        let source = if self.is_set {
+            "of --edge-token"
+        } else {
+            "that the companion wrote to its log when it started"
+        };
+        let why = format!("this needs the token {source}, as in Authorization: Bearer TOKEN");
+        Err(Refusal(StatusCode::UNAUTHORIZED, why))
+    }
 }
 
 fn bearer(value: &axum::http::HeaderValue) -> Option<&[u8]> {
@@ -119,25 +108,14 @@ fn digest(token: &[u8]) -> [u8; 32] {
 
 #[cfg(test)]
 mod tests {
-    use axum::body::Body;
-
+    use super::super::local::tests::{AWAY, HERE, request};
     use super::*;
 
     fn may(set: Option<&str>, peer: &str, fields: &[(&str, &str)]) -> Result<(), u16> {
-        let access = Access::new(set, Origins::new(Vec::new())).unwrap();
-        let mut request = Request::new(Body::empty());
-        request.extensions_mut().insert(Peer(peer.parse().unwrap()));
-        let headers = request.headers_mut();
-        headers.insert(header::HOST, "127.0.0.1:3000".parse().unwrap());
-        for (name, value) in fields {
-            let name: axum::http::HeaderName = name.parse().unwrap();
-            headers.insert(name, value.parse().unwrap());
-        }
-        access.may_change(&request).map_err(|Refusal(status, _)| status.as_u16())
+        let access = Access::new(set, Origins::new(Vec::new()), Proxies::default()).unwrap();
+        access.may_change(&request(peer, fields)).map_err(|Refusal(status, _)| status.as_u16())
     }
 
-    const HERE: &str = "127.0.0.1:40000";
-    const AWAY: &str = "192.0.2.1:40000";
     const OWN: (&str, &str) = ("origin", "http://127.0.0.1:3000");
 
     #[test]
@@ -167,26 +145,5 @@ mod tests {
         );
         assert_eq!(may(Some("secret"), HERE, &[token, ("sec-fetch-site", "cross-site")]), Err(403));
         assert_eq!(may(None, HERE, &[("origin", "null")]), Err(403));
-    }
-
-    #[test]
-    fn a_name_that_leads_here_opens_nothing() {
-        let access = Access::new(Some("secret"), Origins::new(vec!["http://pc:3000".to_owned()]));
-        let access = access.unwrap();
-        let may = |host: &str, token: &str| {
-            let mut headers = HeaderMap::new();
-            headers.insert(header::HOST, host.parse().unwrap());
-            headers.insert(header::AUTHORIZATION, token.parse().unwrap());
-            headers.insert("sec-fetch-site", "same-origin".parse().unwrap());
-            access.may_read(&headers).is_ok()
-        };
-        for own in ["127.0.0.1:3000", "[::1]:3000", "192.0.2.1", "localhost:3000", "pc:3000"] {
-            assert!(may(own, "none"), "{own}");
-        }
-        for strange in ["evil.example:3000", "127.0.0.1.evil.example", "localhost.evil.example", ""]
-        {
-            assert!(!may(strange, "none"), "{strange}");
-            assert!(may(strange, "Bearer secret"), "{strange}");
-        }
     }
 }

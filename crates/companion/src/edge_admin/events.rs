@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::State;
-use axum::http::{HeaderMap, StatusCode};
+use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use axum::response::sse::{Event as SseEvent, KeepAlive, Sse};
 use futures_util::stream::{StreamExt, unfold};
@@ -19,11 +19,7 @@ use crate::edge::{Event, Outcome};
 const HEARTBEAT: Duration = Duration::from_secs(15);
 
 /// Streams events until the listener leaves or the companion stops.
-pub async fn listen(
-    State(Admin(admin)): State<Admin>,
-    headers: HeaderMap,
-) -> Result<impl IntoResponse, Refusal> {
-    admin.access.may_read(&headers)?;
+pub async fn listen(State(Admin(admin)): State<Admin>) -> Result<impl IntoResponse, Refusal> {
     let permit = Arc::clone(&admin.listening).try_acquire_owned().map_err(|_| {
         let why = "too many clients listen to events: try again later".to_owned();
         Refusal(StatusCode::SERVICE_UNAVAILABLE, why)

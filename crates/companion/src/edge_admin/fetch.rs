@@ -4,7 +4,7 @@
 use std::time::Instant;
 
 use axum::Json;
-use axum::extract::{Request, State};
+use axum::extract::State;
 use axum::http::uri::PathAndQuery;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri, header};
 use axum::response::IntoResponse;
@@ -13,7 +13,8 @@ use http_cache::protocol::Fetched;
 use sha2::{Digest, Sha256};
 use tokio::time::timeout;
 
-use super::{Admin, Inner, NO_STORE, Refusal};
+use super::{Admin, NO_STORE, Refusal};
+use crate::edge::Kept;
 
 /// Header fields that a request may name.
 const FIELDS_MAX: usize = 16;
@@ -28,37 +29,20 @@ const USER_AGENT: &str = concat!("faultline/", env!("CARGO_PKG_VERSION"));
 const USAGE: &str = "name the path to fetch, as in /edge/fetch?path=/pages/news, and write ? and & \
                      in it as %3F and %26. Add header fields as in &field=accept-language: fr";
 
-/// Fetches with GET.
-pub async fn read(
+/// Fetches with GET, or with POST and no body.
+pub async fn fetch(
     State(Admin(admin)): State<Admin>,
-    request: Request,
-) -> Result<impl IntoResponse, Refusal> {
-    admin.access.may_read(request.headers())?;
-    fetch(&admin, Method::GET, request.uri(), request.headers()).await
-}
-
-/// Fetches with POST and no body, which counts as a change.
-pub async fn change(
-    State(Admin(admin)): State<Admin>,
-    request: Request,
-) -> Result<impl IntoResponse, Refusal> {
-    admin.access.may_change(&request)?;
-    fetch(&admin, Method::POST, request.uri(), request.headers()).await
-}
-
-async fn fetch(
-    admin: &Inner,
     method: Method,
-    uri: &Uri,
-    client: &HeaderMap,
-) -> Result<impl IntoResponse + use<>, Refusal> {
+    uri: Uri,
+    client: HeaderMap,
+) -> Result<impl IntoResponse, Refusal> {
     let parsed = parse_query(uri.query().unwrap_or_default());
     let mut request = parsed.ok_or_else(|| Refusal(StatusCode::BAD_REQUEST, USAGE.to_owned()))?;
     let _permit = admin.fetching.try_acquire().map_err(|_| {
         let why = "too many fetches are running: try again later".to_owned();
         Refusal(StatusCode::SERVICE_UNAVAILABLE, why)
     })?;
-    *request.method_mut() = method;
+    *request.method_mut() = if method == Method::POST { method } else { Method::GET };
     if let Ok(host) = HeaderValue::from_str(&admin.address.to_string()) {
         request.headers_mut().entry(header::HOST).or_insert(host);
     }
@@ -88,14 +72,22 @@ async fn fetch(
     // A stream may never end.
     let is_whole = timeout(admin.origin_timeout, read).await.unwrap_or(false);
     let whole_us = elapsed_us();
+    let is_kept = head.extensions.get().is_some_and(Kept::get);
     let fields = head.headers.iter().map(|(name, value)| {
-        (name.to_string(), String::from_utf8_lossy(value.as_bytes()).into_owned())
+        let mut value = String::from_utf8_lossy(value.as_bytes()).into_owned();
+        if name == "cache-status" && !is_kept {
+            // The header was written before the body came. This edge's entry is the last one.
+            let own = value.split_off(value.rfind(',').unwrap_or(0));
+            value += &own.replace("; stored", "");
+        }
+        (name.to_string(), value)
     });
     let fetched = Fetched {
         status: head.status.as_u16(),
         fields: fields.collect(),
         bytes,
         is_whole,
+        is_kept,
         sha256: digest.finalize().iter().map(|byte| format!("{byte:02x}")).collect(),
         text: text_prefix(&text),
         first_byte_us,

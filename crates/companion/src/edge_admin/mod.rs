@@ -4,6 +4,7 @@
 mod access;
 mod events;
 mod fetch;
+mod local;
 mod purge;
 
 use std::net::SocketAddr;
@@ -12,6 +13,7 @@ use std::time::Duration;
 
 use axum::extract::{Request, State};
 use axum::http::{HeaderName, HeaderValue, StatusCode, header};
+use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{any, get, post};
 use axum::{Json, Router};
@@ -68,7 +70,11 @@ impl Admin {
             origin: flags.origin.as_ref().map(ToString::to_string),
             rules: flags.rules(),
             origin_timeout,
-            access: Access::new(flags.edge_token.as_deref(), origins)?,
+            access: Access::new(
+                flags.edge_token.as_deref(),
+                origins,
+                server.edge.proxies().clone(),
+            )?,
             open,
             listening: Arc::new(Semaphore::new(PERMITS)),
             fetching: Semaphore::new(PERMITS),
@@ -78,7 +84,7 @@ impl Admin {
 
 /// The route that waits for the origin, as long as the edge does.
 pub fn waiting_route(admin: Admin) -> Router {
-    Router::new().route("/edge/fetch", get(fetch::read).post(fetch::change)).with_state(admin)
+    guarded(Router::new().route("/edge/fetch", get(fetch::fetch).post(fetch::fetch)), admin)
 }
 
 /// The other routes below `/edge/`. Without an edge, they respond with a hint on how to start one.
@@ -88,11 +94,24 @@ pub fn routes(admin: Option<Admin>) -> Router {
         let refuse = async move || Refusal(StatusCode::NOT_FOUND, absent.to_owned());
         return Router::new().route("/edge/{*any}", any(refuse));
     };
-    Router::new()
+    let routes = Router::new()
         .route("/edge/about", get(about))
         .route("/edge/events", get(events::listen))
-        .route("/edge/purge", post(purge))
-        .with_state(admin)
+        .route("/edge/purge", post(purge));
+    guarded(routes, admin)
+}
+
+/// Checks the access to all these routes. A request with an unsafe method counts as a change.
+fn guarded(routes: Router<Admin>, admin: Admin) -> Router {
+    let guard = async |State(Admin(admin)): State<Admin>, request: Request, next: Next| {
+        if request.method().is_safe() {
+            admin.access.may_read(&request)?;
+        } else {
+            admin.access.may_change(&request)?;
+        }
+        Ok::<_, Refusal>(next.run(request).await)
+    };
+    routes.route_layer(from_fn_with_state(admin.clone(), guard)).with_state(admin)
 }
 
 async fn about(State(Admin(admin)): State<Admin>, request: Request) -> impl IntoResponse {
@@ -109,7 +128,6 @@ async fn purge(
     State(Admin(admin)): State<Admin>,
     request: Request,
 ) -> Result<impl IntoResponse, Refusal> {
-    admin.access.may_change(&request)?;
     let query = request.uri().query().unwrap_or_default();
     let usage = "say what to purge, as in /edge/purge?path=/pages/news, or ?prefix=/ for all";
     let target = purge::Target::read(query)

@@ -45,15 +45,6 @@ impl Origins {
         };
         Err(format!("pages of {origin:?} may not use this companion; {advice}"))
     }
-
-    /// Whether a request names a host by which this server is known. Browsers omit `Origin` from a same-origin read,
-    /// but they send `Host`.
-    pub fn is_known_host(&self, headers: &HeaderMap) -> bool {
-        let host = headers.get(header::HOST).map(|host| host.to_str().unwrap_or_default());
-        host.is_none_or(|host| {
-            is_address(host) || self.allowed.iter().any(|allowed| page_host(allowed) == Some(host))
-        })
-    }
 }
 
 /// Whether a page comes from this very server.

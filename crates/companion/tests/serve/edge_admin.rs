@@ -85,6 +85,29 @@ async fn whoever_has_the_token_purges_and_publishes() {
 }
 
 #[tokio::test]
+async fn a_visitor_behind_a_proxy_needs_the_token_at_every_address() {
+    let visitor = "X-Forwarded-For: 203.0.113.9";
+    let page = "Sec-Fetch-Site: same-origin";
+    for (flags, fields) in [(&[][..], &[page, visitor][..]), (&["--trust-proxy"], &[page])] {
+        let server = Server::with_limits(&[&["--edge", "127.0.0.1:0"], flags].concat()).await;
+        for (method, target) in [
+            ("GET", "/edge/about"),
+            ("HEAD", "/edge/about"),
+            ("GET", "/edge/events"),
+            ("GET", "/edge/fetch?path=/"),
+            ("POST", "/edge/fetch?path=/"),
+            ("POST", "/edge/purge?prefix=/"),
+        ] {
+            let status = ask(server.address, method, target, fields).await.status;
+            assert_eq!(status, 401, "{flags:?} {method} {target}");
+        }
+    }
+    let server = with_edge().await;
+    let about: About = read(&ask(server.address, "GET", "/edge/about", &[visitor, TOKEN]).await);
+    assert!(about.is_trusted);
+}
+
+#[tokio::test]
 async fn events_come_as_requests_do_and_end_with_the_companion() {
     let server = with_edge().await;
     let mut stream = BufReader::new(TcpStream::connect(server.address).await.unwrap());

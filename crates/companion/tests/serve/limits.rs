@@ -73,11 +73,10 @@ async fn an_old_connection_takes_no_further_request() {
 }
 
 #[tokio::test]
-async fn further_connections_wait_for_a_free_place() {
+async fn further_connections_wait_while_all_are_busy() {
     let server = Server::with_limits(&["--connections-max", "1"]).await;
     let mut first = TcpStream::connect(server.address).await.unwrap();
-    first.write_all(KEEP_ALIVE).await.unwrap();
-    first_bytes(&mut first).await;
+    first.write_all(b"GET /slow?ms=5000 HTTP/1.1\r\nHost: test\r\n\r\n").await.unwrap();
     let mut second = TcpStream::connect(server.address).await.unwrap();
     second.write_all(KEEP_ALIVE).await.unwrap();
     let mut bytes = [0; 4096];

@@ -1,5 +1,5 @@
 //! The companion's JSON API for its edge, below `/edge/` on the site's address. The edge itself listens on another
-//! address, where no path is reserved.
+//! address, where no path is reserved. A client on another machine sends the token with each request.
 //!
 //! | address | answer |
 //! | --- | --- |
@@ -31,6 +31,8 @@ pub struct About {
 #[derive(Serialize, Deserialize)]
 #[serde(remote = "Rules")]
 struct OwnRules {
+    guesses_ttl: bool,
+    guesses_error_ttl: bool,
     heuristic_percent: u8,
     heuristic_s_max: u32,
     negative_s: u32,
@@ -49,6 +51,9 @@ pub struct Fetched {
     pub bytes: u64,
     /// Whether the body came to its end.
     pub is_whole: bool,
+    /// Whether the edge had the response in its store when the body had ended.
+    #[serde(default)]
+    pub is_kept: bool,
     /// The SHA-256 of the body in hexadecimal.
     pub sha256: String,
     /// The beginning of the body, where it is text.

@@ -58,7 +58,7 @@ fn response() -> impl Strategy<Value = Lines> {
 }
 
 fn own(request: &Lines, status: u16, response: &Lines, later_s: u64) -> bool {
-    let rules = Rules { negative_s: 0, ..Rules::default() };
+    let rules = Rules { guesses_ttl: true, negative_s: 0, ..Rules::default() };
     let request = Request { method: "GET", path: "/", fields: request };
     let now_ms = i64::try_from(NOW_S * 1000).unwrap();
     let terms =

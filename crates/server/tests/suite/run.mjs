@@ -1,7 +1,7 @@
 // Runs http-tests/cache-tests against a cache, and counts as the suite counts.
 //
-//   node run.mjs SUITE PROGRAM      the edge of this `faultline`, started for it
-//   node run.mjs SUITE http://…     a cache whose origin is http://127.0.0.1:8000
+//   node run.mjs SUITE PROGRAM [OPTION…]  the edge of this `faultline`, started with these options
+//   node run.mjs SUITE http://…           a cache whose origin is http://127.0.0.1:8000
 //
 // SUITE is a checkout of the suite in which `npm install` has run.
 
@@ -13,9 +13,9 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 
 const EDGE = '127.0.0.1:8010'
-const [suite, cache] = process.argv.slice(2)
+const [suite, cache, ...options] = process.argv.slice(2)
 if (cache === undefined) {
-  console.error('usage: node run.mjs SUITE PROGRAM|URL')
+  console.error('usage: node run.mjs SUITE PROGRAM|URL [OPTION…]')
   process.exit(64)
 }
 const part = name => import(pathToFileURL(path.resolve(suite, name)))
@@ -36,7 +36,7 @@ let edge
 if (!cache.startsWith('http')) {
   writeFileSync(path.join(folder, 'index.html'), '<title>no site</title>')
   const flags = ['serve', '--listen', '127.0.0.1:0', '--site', folder, '--history', 'memory',
-    '--log', 'off', '--edge', EDGE, '--origin', 'http://127.0.0.1:8000', '--edge-keep-cookies']
+    '--log', 'off', '--edge', EDGE, '--origin', 'http://127.0.0.1:8000', ...options]
   edge = spawn(path.resolve(cache), flags, { stdio: 'inherit' })
   base = `http://${EDGE}`
   for (let tries = 0; !await fetch(base).catch(() => false); tries++) {

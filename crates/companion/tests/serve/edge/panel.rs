@@ -35,6 +35,41 @@ async fn the_origin_gets_a_user_agent() {
     }
 }
 
+#[tokio::test]
+async fn it_says_kept_only_of_what_reached_the_store() {
+    let ground = Ground::new(&["--edge-object-bytes-max", "3"]).await;
+    let chunked = |body: &str| {
+        let head = "HTTP/1.1 200 OK\r\ncache-control: max-age=60\r\ntransfer-encoding: chunked";
+        let bytes = format!("{head}\r\n\r\n{:x}\r\n{body}\r\n0\r\n\r\n", body.len());
+        vec![(Duration::ZERO, bytes.into_bytes())]
+    };
+    for (path, body, is_kept) in [("path=/small", "abc", true), ("path=/large", "abcd", false)] {
+        ground.reply(chunked(body));
+        let fetched = fetch(ground.server.address, path, &[]).await;
+        let says_stored = fetched.fields.iter().any(|(_, value)| value.ends_with("; stored"));
+        assert_eq!((fetched.is_kept, says_stored), (is_kept, is_kept), "{fetched:?}");
+    }
+    assert!(fetch(ground.server.address, "path=/small", &[]).await.is_kept);
+}
+
+#[tokio::test]
+async fn the_operator_can_allow_a_guessed_ttl() {
+    let dated = "200 OK\r\nlast-modified: Sun, 06 Nov 1994 08:49:37 GMT";
+    for (flags, wanted) in [
+        (&[][..], [false, false]),
+        (&["--edge-negative", "1m"], [false, true]),
+        (&["--edge-guess-ttl"], [true, true]),
+    ] {
+        let ground = Ground::new(flags).await;
+        for (head, is_kept) in [dated, "404 Not Found"].into_iter().zip(wanted) {
+            let bytes = format!("HTTP/1.1 {head}\r\ncontent-length: 0\r\n\r\n");
+            ground.reply(vec![(Duration::ZERO, bytes.into_bytes())]);
+            let fetched = fetch(ground.server.address, &format!("path=/{}", &head[..3]), &[]).await;
+            assert_eq!(fetched.is_kept, is_kept, "{flags:?} {head}");
+        }
+    }
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn it_waits_as_long_as_the_edge_and_says_when_the_time_ran_out() {
     let (ground, folder) = (Ground::new(&[]).await, Folder::new());

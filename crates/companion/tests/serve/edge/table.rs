@@ -323,9 +323,37 @@ const CASES: &[(&str, &[Step])] = &[
         ],
     ),
     (
-        "a missing page is kept for a little while",
+        "a page without a TTL is for its own user, whatever its date",
         &[
-            step("GET", Some("404 | gone"), "404 | fwd=uri-miss; stored | body gone"),
+            step(
+                "GET | x-api-key: ann",
+                Some("200 | last-modified: Sun, 06 Nov 1994 08:49:37 GMT | Ann"),
+                "200 | fwd=uri-miss; detail=no-lifetime",
+            ),
+            step(
+                "GET | x-api-key: bob",
+                Some("404 | gone"),
+                "404 | fwd=uri-miss; detail=no-lifetime",
+            ),
+            step("GET | x-api-key: ann", Some("200 | Ann"), "200 | fwd=uri-miss | body Ann"),
+        ],
+    ),
+    (
+        "QUERY changes nothing",
+        &[
+            KEPT,
+            step("QUERY", Some("200 | found"), "200 | fwd=method | body found"),
+            step("GET", None, "200 | hit; ttl= | body whole body"),
+        ],
+    ),
+    (
+        "a missing page is kept for a little while if it is public",
+        &[
+            step(
+                "GET",
+                Some("404 | cache-control: public | gone"),
+                "404 | fwd=uri-miss; stored | body gone",
+            ),
             step("GET", None, "404 | hit; ttl= | body gone"),
         ],
     ),

@@ -64,8 +64,18 @@ impl Ground {
         let contents = opened(&soon.expect("the others wait").body);
         assert!(contents.as_ref().is_ok_and(|of| of.starts_with(&target)), "{contents:?}");
         self.origin.is_well();
-        let grown = self.program.memory().saturating_sub(self.memory);
+        let grown = self.memory_growth();
         assert!(grown < GROWTH_BYTES, "memory has grown by {grown} bytes");
+    }
+
+    /// How many bytes the edge holds more than at its start.
+    pub fn memory_growth(&self) -> u64 {
+        self.program.memory().saturating_sub(self.memory)
+    }
+
+    /// Kills the edge, and returns its log.
+    pub fn log(self) -> String {
+        self.program.end_by("KILL").1
     }
 }
 

@@ -164,9 +164,9 @@ async fn an_answer_is_not_kept_for_what_the_origin_never_saw() {
     ground.is_well(0).await;
 }
 
-/// A body in chunks of a byte takes far more memory than it has bytes.
+/// A body in chunks of a byte fits into the memory that its bytes need.
 #[tokio::test]
-async fn crumbs_count_for_the_room_that_they_take() {
+async fn crumbs_take_no_more_room_than_their_bytes() {
     let ground = Ground::new(&["--edge-store-bytes", "1048576"], |request| {
         if !request.word(1).starts_with("/crumbs") {
             return Reply::kept(request.word(1));
@@ -177,9 +177,9 @@ async fn crumbs_count_for_the_room_that_they_take() {
         Reply::raw([head.as_bytes(), b"\r\n", &chunks.collect::<Vec<_>>(), b"0\r\n\r\n"].concat())
     })
     .await;
-    for asked in 1..3 {
+    for _ in 0..2 {
         assert_eq!(opened(&ground.get("/crumbs").await.body).unwrap(), "/crumbs");
-        assert_eq!(ground.origin.asked("/crumbs"), asked);
+        assert_eq!(ground.origin.asked("/crumbs"), 1);
     }
     ground.is_well(0).await;
 }

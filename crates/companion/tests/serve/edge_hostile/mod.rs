@@ -9,6 +9,7 @@ mod ground;
 mod keys;
 mod logins;
 mod origin;
+mod overload;
 mod privacy;
 mod proxying;
 mod relay;

@@ -17,20 +17,21 @@ use super::wire::Message;
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Allowed {
     Never,
-    /// A cache may guess a lifetime for the page of a visitor who is not signed in.
+    /// The page is `public`, or has a TTL that is over. The edge still keeps back those that it knows to be personal.
     IfAnonymous,
     OnFailure,
     Always,
 }
 
-const LIFETIMES: [(&str, Allowed); 16] = [
-    ("", Allowed::IfAnonymous),
-    ("Cache-Control: no-transform\r\n", Allowed::IfAnonymous),
+const LIFETIMES: [(&str, Allowed); 17] = [
+    ("", Allowed::Never),
+    ("Cache-Control: no-transform\r\n", Allowed::Never),
+    ("Cache-Control: public\r\n", Allowed::Always),
     ("Cache-Control: max-age=60\r\nAge: 70\r\n", Allowed::IfAnonymous),
     ("Cache-Control: no-cache\r\n", Allowed::Never),
     ("Cache-Control: no-cache, max-age=60, stale-if-error=60\r\n", Allowed::Never),
     ("Cache-Control: max-age=0\r\n", Allowed::Never),
-    ("Cache-Control: public, max-age=0\r\n", Allowed::Never),
+    ("Cache-Control: public, max-age=0\r\n", Allowed::IfAnonymous),
     ("Cache-Control: max-age=0, must-revalidate\r\n", Allowed::Never),
     ("Cache-Control: max-age=60, s-maxage=0\r\n", Allowed::Never),
     ("Cache-Control: max-age=60, private\r\n", Allowed::Never),
@@ -43,12 +44,14 @@ const LIFETIMES: [(&str, Allowed); 16] = [
 ];
 
 /// Each user's letter, of which their page consists, and their credentials.
-const USERS: [(&str, &str); 8] = [
+const USERS: [(&str, &str); 10] = [
     (ANONYMOUS, ""),
     ("a", "Cookie: user=a\r\n"),
     ("b", "Cookie: user=b\r\n"),
     ("c", "Cookie: user=c\r\n"),
     ("d", "Authorization: Bearer d\r\n"),
+    ("k", "X-Api-Key: k\r\n"),
+    ("l", "X-Api-Key: l\r\n"),
     ("x", "Authorization: NTLM x\r\n"),
     ("y", "authorization: negotiate y\r\n"),
     ("z", "Authorization: KERBEROS z\r\n"),
@@ -56,6 +59,8 @@ const USERS: [(&str, &str); 8] = [
 /// The users whose login holds for the connection to the origin. Their pages are never shared.
 const OF_CONNECTION: &str = "xyz";
 const ANONYMOUS: &str = "-";
+/// The users whom no cache can tell from an anonymous visitor.
+const SEEM_ANONYMOUS: &str = "-kl";
 
 const REQUESTS: [(&str, &str); 9] = [
     ("GET", ""),
@@ -96,11 +101,12 @@ impl Page {
         let (lifetime, allowed) = dice.pick(&LIFETIMES);
         let tag = dice.pick(&["", "ETag: \"USER\"\r\n", "ETag: W/\"USER\"\r\n"]);
         let date = dice.pick(&["", "Last-Modified: Sun, 06 Nov 1994 08:49:37 GMT\r\n"]);
-        let vary = dice.pick(&["", "", "", "", "Vary: Cookie, Authorization\r\n"]);
+        let vary = dice.pick(&["", "", "", "", "Vary: Cookie, Authorization, X-Api-Key\r\n"]);
         let status = dice.pick(&[200, 200, 200, 404]);
         let fields = [lifetime, tag, date, vary, "X-Made-For: USER\r\n"].concat();
+        // A page that is never fresh is confirmed by its tag alone, if it has one.
         let is_private =
-            !vary.is_empty() || (status == 200 && lifetime.is_empty() && date.is_empty());
+            !vary.is_empty() || (lifetime.contains("public, max-age=0") && !tag.is_empty());
         let allowed = if is_private { Allowed::Never } else { allowed };
         (Self { status, fields, allowed }, dice)
     }
@@ -111,7 +117,10 @@ fn personal(request: &Message) -> Reply {
     let Ok(seed) = request.word(1)[1..].parse() else { return Reply::whole("", b"") };
     let (page, _) = Page::draw(seed);
     let login = request.login.as_deref().filter(|login| !login.starts_with("Bearer"));
-    let credentials = login.or(request.field("cookie")).or(request.field("authorization"));
+    let credentials = login
+        .or(request.field("cookie"))
+        .or(request.field("authorization"))
+        .or(request.field("x-api-key"));
     let user = credentials.map_or(ANONYMOUS, |text| &text[text.len() - 1..]);
     let is_same = match request.field("if-none-match") {
         Some(tag) => tag.contains(user),
@@ -161,7 +170,7 @@ async fn visit(ground: &Ground, seed: u64) -> Vec<String> {
                 let is_allowed = match page.allowed {
                     _ if OF_CONNECTION.as_bytes().contains(owner) => false,
                     Allowed::Never => false,
-                    Allowed::IfAnonymous => [*owner] == ANONYMOUS.as_bytes(),
+                    Allowed::IfAnonymous => SEEM_ANONYMOUS.as_bytes().contains(owner),
                     Allowed::OnFailure => has_failed,
                     Allowed::Always => true,
                 };

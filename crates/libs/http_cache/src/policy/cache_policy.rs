@@ -1,22 +1,28 @@
 //! The policy of a stored response. It is computed once, when the response arrives.
 
 use super::age::{self, Exchange};
-use super::directives::Directives;
+use super::directives::{Directives, RequestDirectives};
 use super::fields::Fields;
 use super::freshness::{Lifetime, lifetime};
 use super::storability::{self, Refusal};
-use super::{Request, Response, targeted, validation};
+use super::{Request, Response, Reuse, targeted, validation};
 
 /// What the standards leave to the operator of a cache.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
+    /// Whether a response without a TTL counts as the same for all users: it gets a heuristic lifetime, and its date
+    /// can confirm it. Otherwise that needs `public`, because a cache cannot know by which header an origin tells its
+    /// users apart.
+    pub guesses_ttl: bool,
+    /// The same for errors alone.
+    pub guesses_error_ttl: bool,
     /// The heuristic lifetime of a response without an explicit one, in percent of the time since its last
     /// modification. RFC 9111 §4.2.2 names 10.
     pub heuristic_percent: u8,
     /// The longest heuristic lifetime, in seconds.
     pub heuristic_s_max: u32,
-    /// How long an error without an explicit lifetime is cached, in seconds. This is negative caching, for the statuses
-    /// that RFC 9110 §15.1 allows.
+    /// The heuristic lifetime of an error, in seconds. This is negative caching, for the statuses that RFC 9110 §15.1
+    /// allows.
     pub negative_s: u32,
     /// How long a stale response is served while the origin is unreachable, in seconds, unless its directives decide
     /// (RFC 9111 §4.2.4). This does not apply to a response that was never fresh.
@@ -30,12 +36,21 @@ pub struct Rules {
 impl Default for Rules {
     fn default() -> Self {
         Self {
+            guesses_ttl: false,
+            guesses_error_ttl: false,
             heuristic_percent: 10,
             heuristic_s_max: 24 * 60 * 60,
             negative_s: 5,
             disconnected_s: 24 * 60 * 60,
             keeps_cookies: false,
         }
+    }
+}
+
+impl Rules {
+    /// Whether the origin or the operator allows a guess that a response is the same for all users.
+    pub(super) fn may_guess(&self, directives: &Directives) -> bool {
+        directives.public || self.guesses_ttl
     }
 }
 
@@ -91,14 +106,14 @@ pub fn keep<Q: Fields, S: Fields>(
         terms.disconnected_ms = terms.erring_ms;
     }
     let can_confirm = validation::can_confirm(response.status);
-    let has_validator = can_confirm
-        && validation::conditions_for(request.fields, response.fields, &terms).next().is_some();
-    let is_useful = terms.is_fresh(exchange.answered_ms) && !terms.is_always_validated;
+    let mut conditions = validation::conditions_for(rules, request.fields, response.fields, &terms);
+    let has_validator = can_confirm && conditions.next().is_some();
+    let is_useful =
+        terms.reuse(&RequestDirectives::default(), exchange.answered_ms) != Reuse::Validate;
+    let has_date = can_confirm && response.fields.first("last-modified").is_some();
     match fresh {
         // Its date would confirm a signed-in user's page for an anonymous visitor.
-        _ if can_confirm && !has_validator && response.fields.first("last-modified").is_some() => {
-            Err(Refusal::Useless)
-        }
+        _ if has_date && !has_validator && rules.may_guess(&directives) => Err(Refusal::Useless),
         Lifetime::Unknown if !has_validator => Err(Refusal::Useless),
         _ if !has_validator && !is_useful && terms.erring_ms == 0 => Err(Refusal::Useless),
         _ => Ok(terms),

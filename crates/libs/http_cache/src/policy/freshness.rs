@@ -16,7 +16,7 @@ pub enum Lifetime {
     Explicit(i64),
     /// The cache has estimated it.
     Heuristic(i64),
-    /// The origin has set none, and the cache cannot estimate one.
+    /// The origin has set none, and the cache cannot or may not estimate one.
     Unknown,
 }
 
@@ -48,10 +48,12 @@ pub fn lifetime<F: Fields>(
         let expires_ms = date::parse(expires).unwrap_or(i64::MIN);
         return Lifetime::Explicit(expires_ms.saturating_sub(date_ms).max(0));
     }
-    if !directives.public && !HEURISTIC.contains(&response.status) {
+    let is_error = response.status >= 400;
+    let may_guess = rules.may_guess(directives) || (is_error && rules.guesses_error_ttl);
+    if !may_guess || !(directives.public || HEURISTIC.contains(&response.status)) {
         return Lifetime::Unknown;
     }
-    if response.status >= 400 {
+    if is_error {
         // The date of an error page says nothing about how long the error lasts.
         return Lifetime::Heuristic(i64::from(rules.negative_s) * 1000);
     }

@@ -22,7 +22,7 @@ pub fn targets<'a, Q: Fields, S: Fields>(
 
 /// Whether a method is safe, that is, changes nothing (RFC 9110 §9.2.1). An unknown method is unsafe.
 pub fn is_safe(method: &str) -> bool {
-    matches!(method, "GET" | "HEAD" | "OPTIONS" | "TRACE")
+    matches!(method, "GET" | "HEAD" | "OPTIONS" | "QUERY" | "TRACE")
 }
 
 /// Resolves a reference against the request's URL, to a path and query. `None` if it leads to another host or has dot
@@ -64,6 +64,7 @@ mod tests {
             ("PUT", 404, 0),
             ("GET", 200, 0),
             ("HEAD", 200, 0),
+            ("QUERY", 200, 0),
         ] {
             let request = Request { method, path: "/a", fields: &[("host", "b")] };
             let response = Response { status, fields: &[("x", "y")] };

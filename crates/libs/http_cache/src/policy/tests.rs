@@ -11,9 +11,23 @@ const TAG: (&str, &str) = ("etag", "\"a\"");
 type Lines<'a> = &'a [(&'a str, &'a str)];
 
 fn keep_for(request: Lines, status: u16, response: Lines) -> Result<CachePolicy, Refusal> {
+    keep_by(&Rules::default(), request, status, response)
+}
+
+/// The same for an operator who allows guesses.
+fn guess_for(request: Lines, status: u16, response: Lines) -> Result<CachePolicy, Refusal> {
+    keep_by(&Rules { guesses_ttl: true, ..Rules::default() }, request, status, response)
+}
+
+fn keep_by(
+    rules: &Rules,
+    request: Lines,
+    status: u16,
+    response: Lines,
+) -> Result<CachePolicy, Refusal> {
     let request = Request { method: "GET", path: "/", fields: &request.to_vec() };
     let response = Response { status, fields: &response.to_vec() };
-    keep(&Rules::default(), &request, &response, Exchange::at(NOW_MS))
+    keep(rules, &request, &response, Exchange::at(NOW_MS))
 }
 
 fn control(value: &str) -> Result<CachePolicy, Refusal> {
@@ -61,8 +75,10 @@ fn what_is_not_stored_and_why() {
         (&[], 200, &[("cache-control", "max-age=0")], Some(Refusal::Useless)),
         (&[], 200, &[("cache-control", "no-cache")], Some(Refusal::Useless)),
         (&[], 200, &[("cache-control", "no-cache"), TAG], None),
-        (&[], 201, &[TEN_HOURS_AGO], None),
-        (&[], 404, &[], None),
+        (&[], 200, &[("cache-control", "max-age=0, stale-while-revalidate=9")], None),
+        (&[], 200, &[TEN_HOURS_AGO], Some(Refusal::Useless)),
+        (&[], 201, &[TEN_HOURS_AGO], Some(Refusal::Useless)),
+        (&[], 404, &[], Some(Refusal::Useless)),
         (&[], 403, &[], Some(Refusal::Useless)),
         (&[], 403, &[TAG], Some(Refusal::Useless)),
         (&[], 302, &[TEN_HOURS_AGO], Some(Refusal::Useless)),
@@ -94,15 +110,53 @@ fn how_long_it_is_fresh() {
         (200, &[("cdn-cache-control", "max-age=\"7\""), ("cache-control", "max-age=8")], 8),
     ];
     for (status, response, fresh_s) in cases {
-        let terms = keep_for(&[], *status, response).unwrap();
+        let terms = guess_for(&[], *status, response).unwrap();
         assert_eq!(terms.fresh_ms, fresh_s * 1000, "{status} {response:?}");
     }
 }
 
 #[test]
+fn a_ttl_is_guessed_only_where_origin_or_operator_allow_it() {
+    let (default, public) = (Rules::default(), ("cache-control", "public"));
+    let errors = Rules { guesses_error_ttl: true, ..default };
+    for status in HEURISTIC {
+        let is_fresh = |rules, response: Lines| {
+            keep_by(rules, &[], status, response).is_ok_and(|terms| terms.is_fresh(NOW_MS))
+        };
+        assert!(!is_fresh(&default, &[TEN_HOURS_AGO, TAG]), "{status}");
+        assert!(is_fresh(&default, &[TEN_HOURS_AGO, public]), "{status}");
+        assert_eq!(is_fresh(&errors, &[TEN_HOURS_AGO]), status >= 400, "{status}");
+    }
+}
+
+#[test]
+fn a_date_confirms_only_what_may_be_shared() {
+    let cases = [
+        ("max-age=9", false, true),
+        ("public, no-cache", false, true),
+        ("no-cache", true, true),
+        ("no-cache", false, false),
+        ("max-age=0", false, false),
+        ("max-age=0, stale-if-error=9", false, false),
+        ("must-revalidate", false, false),
+    ];
+    for (control, guesses_ttl, confirms) in cases {
+        let rules = Rules { guesses_ttl, ..Rules::default() };
+        let (request, stored) =
+            ([("x-api-key", "bob")], [("cache-control", control), TEN_HOURS_AGO]);
+        let is_confirmed =
+            keep_by(&rules, &[("x-api-key", "ann")], 200, &stored).is_ok_and(|terms| {
+                validation::conditions_for(&rules, &request, &stored, &terms).next().is_some()
+            });
+        assert_eq!(is_confirmed, confirms, "{control}, {guesses_ttl}");
+    }
+}
+
+#[test]
 fn an_error_without_a_ttl_does_not_stand_in_for_an_unreachable_origin() {
-    let outlives =
-        |fields| keep_for(&[], 404, fields).unwrap().outlives(Fault::Disconnected, NOW_MS + 10_000);
+    let outlives = |fields| {
+        guess_for(&[], 404, fields).unwrap().outlives(Fault::Disconnected, NOW_MS + 10_000)
+    };
     assert!(!outlives(&[]));
     assert!(outlives(&[("cache-control", "max-age=5")]));
 }
@@ -154,7 +208,7 @@ fn what_was_never_fresh_serves_others_only_as_the_origin_allows() {
         (&[cookie], &[TAG, ("cache-control", "max-age=1"), ("age", "1")], [false; 3]),
     ];
     for (request, response, wanted) in cases {
-        let (terms, now_ms) = (keep_for(request, 200, response).unwrap(), NOW_MS + 2_000);
+        let (terms, now_ms) = (guess_for(request, 200, response).unwrap(), NOW_MS + 2_000);
         let serves = [
             terms.serves_waiters(now_ms),
             terms.outlives(Fault::Disconnected, now_ms),
@@ -162,8 +216,8 @@ fn what_was_never_fresh_serves_others_only_as_the_origin_allows() {
         ];
         assert_eq!(serves, *wanted, "{request:?} {response:?}");
     }
-    assert_eq!(keep_for(&[cookie], 200, &[TEN_HOURS_AGO]), Err(Refusal::Useless));
-    assert_eq!(keep_for(&[cookie], 404, &[]), Err(Refusal::Useless));
+    assert_eq!(guess_for(&[cookie], 200, &[TEN_HOURS_AGO]), Err(Refusal::Useless));
+    assert_eq!(guess_for(&[cookie], 404, &[]), Err(Refusal::Useless));
 }
 
 /// RFC 9111 §5.2.1.

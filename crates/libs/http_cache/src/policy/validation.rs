@@ -2,7 +2,8 @@
 
 use super::conditional::opaque;
 use super::fields::{Fields, unquoted};
-use super::{CachePolicy, passing};
+use super::{CachePolicy, Rules, passing};
+use crate::reasons::deciding;
 
 /// Whether a 304 can confirm a stored response with this status. An origin evaluates conditions only where it would
 /// answer with 2xx (RFC 9110 §13.2.1). So a 304 for a stored error or redirect means that there is a page by now.
@@ -20,15 +21,18 @@ pub fn conditions(stored: &impl Fields) -> impl Iterator<Item = (&'static str, &
 
 /// The [`conditions`] that can show that a stored response is right for this request.
 ///
-/// A response that was never fresh may be another user's page. A date does not tell two users' pages apart,
-/// so it then counts only without an entity tag, and for a request that names no user.
+/// A response that was never fresh may be another user's page, and a date does not tell two users' pages apart. So its
+/// date counts only where a guess is allowed. Even then it does not count beside an entity tag, or for a request that
+/// is known to name a user.
 pub fn conditions_for<'a>(
+    rules: &Rules,
     request: &impl Fields,
     stored: &'a impl Fields,
     terms: &CachePolicy,
 ) -> impl Iterator<Item = (&'static str, &'a [u8])> {
-    let is_anonymous = ["authorization", "cookie"].iter().all(|name| request.first(name).is_none());
-    let trusts_date = !terms.is_never_fresh() || (is_anonymous && stored.first("etag").is_none());
+    let names_user = ["authorization", "cookie"].iter().any(|name| request.first(name).is_some());
+    let trusts_date = !terms.is_never_fresh()
+        || (!names_user && stored.first("etag").is_none() && rules.may_guess(&deciding(stored).1));
     conditions(stored).filter(move |(name, _)| trusts_date || *name == "if-none-match")
 }
 
