@@ -3,6 +3,7 @@
 //! Each connection records in its [`Slot`] whether it is idle, or waits for an origin. When a new client finds no free
 //! slot, [`choose`] picks the connections that give up theirs. A connection that is sending a response keeps its slot.
 
+use std::cmp::Reverse;
 use std::collections::HashMap;
 use std::future::poll_fn;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -16,8 +17,10 @@ use tokio::time::{Instant, timeout};
 
 use crate::sync::lock;
 
-/// How long a connection may be silent, or wait for the origin, before it counts as hanging.
+/// How long a connection may be idle, or wait for the origin, before it is among the first to give up its slot.
 pub const GRACE: Duration = Duration::from_secs(1);
+/// The same for a new connection. It leaves time to resend a lost packet.
+const NEW_GRACE: Duration = Duration::from_secs(2);
 /// How often a client without a slot looks again for a connection that can give up its own.
 pub const RETRY: Duration = Duration::from_millis(50);
 /// One search frees up to this fraction of the slots, because it reads all of them.
@@ -214,40 +217,52 @@ impl Slots {
 /// The reasons to evict a connection, the best first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Reason {
-    /// It has been silent for [`GRACE`].
-    Silent,
+    /// It has been idle for [`GRACE`].
+    LongIdle,
     /// Its page has been hanging for that long. A further request for that page need not wait as long again, so clients
     /// that retry cannot fill the slots.
     Hanging,
-    /// It is the longest of several waits for such a page, and so the evidence against the others.
+    /// It has not sent its first request within [`NEW_GRACE`].
+    Silent,
+    /// It is the longest of several waits for a hanging page, and so the evidence against the others.
     HangingLongest,
     /// It has only just become idle, so its next request may be on the way.
-    Idle,
+    JustIdle,
 }
 
-/// Up to `most` connections to evict, by their index. They all have the best reason that any has, the oldest first.
+/// The waits for one page.
+#[derive(Debug, Clone, Copy, Default)]
+struct Waits {
+    longest: Duration,
+    total: Duration,
+}
+
+/// Up to `most` connections to evict, by their index. They all have the best reason that any has. The page whose waits add
+/// up to the longest time comes first, so that a page which is only slow outlasts one that hangs.
 fn choose(activities: &[Activity], now: Instant, most: usize) -> Vec<usize> {
-    // For each page, its longest wait and the number of its waits.
-    let mut pages = HashMap::<u64, (Instant, usize)>::new();
+    let mut pages = HashMap::<u64, Waits>::new();
     for activity in activities {
         if let Activity::Waiting(since, Some(page)) = *activity {
-            let (longest, count) = pages.entry(page).or_insert((since, 0));
-            (*longest, *count) = (since.min(*longest), *count + 1);
+            let waits = pages.entry(page).or_default();
+            waits.longest = waits.longest.max(now - since);
+            waits.total += now - since;
         }
     }
-    let is_old = |since| now.saturating_duration_since(since) >= GRACE;
-    let candidate = |(at, activity): (usize, &Activity)| match *activity {
-        Activity::New(since) | Activity::Idle(since) if is_old(since) => {
-            Some((Reason::Silent, since, at))
-        }
-        Activity::Idle(since) => Some((Reason::Idle, since, at)),
-        Activity::Waiting(since, page) => {
-            let (longest, count) = page.map_or((since, 1), |page| pages[&page]);
-            let is_evidence = since == longest && count > 1;
-            let reason = if is_evidence { Reason::HangingLongest } else { Reason::Hanging };
-            is_old(longest).then_some((reason, since, at))
-        }
-        Activity::New(_) | Activity::Busy | Activity::Evicted => None,
+    let candidate = |(at, activity): (usize, &Activity)| {
+        let (reason, since, total) = match *activity {
+            Activity::Idle(since) if now - since >= GRACE => (Reason::LongIdle, since, None),
+            Activity::Idle(since) => (Reason::JustIdle, since, None),
+            Activity::New(since) if now - since >= NEW_GRACE => (Reason::Silent, since, None),
+            Activity::Waiting(since, page) => {
+                let own = now - since;
+                let waits = page.map_or(Waits { longest: own, total: own }, |page| pages[&page]);
+                let is_evidence = own == waits.longest && own < waits.total;
+                let reason = if is_evidence { Reason::HangingLongest } else { Reason::Hanging };
+                (waits.longest >= GRACE).then_some((reason, since, Some(waits.total)))?
+            }
+            Activity::New(_) | Activity::Busy | Activity::Evicted => return None,
+        };
+        Some((reason, Reverse(total), since, at))
     };
     let mut candidates = Vec::from_iter(activities.iter().enumerate().filter_map(candidate));
     let best = candidates.iter().map(|(reason, ..)| *reason).min();
@@ -262,7 +277,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn silent_connections_go_first_then_hanging_pages_then_idle_connections() {
+    fn idle_connections_and_hanging_pages_go_first_and_healthy_requests_stay() {
         let now = Instant::now() + Duration::from_secs(60);
         let ago = |ms| now - Duration::from_millis(ms);
         let (hanging, healthy) = (Some(1), Some(2));
@@ -278,8 +293,8 @@ mod tests {
             New(ago(5)),
             Busy,
         ];
-        assert_eq!(choose(&activities, now, 1), [7]);
-        for wanted in [&[7, 6][..], &[3, 1], &[0], &[5], &[]] {
+        for wanted in [&[6][..], &[1, 3], &[0], &[7], &[5], &[]] {
+            assert_eq!(choose(&activities, now, 1), wanted[..wanted.len().min(1)]);
             assert_eq!(choose(&activities, now, 9), wanted);
             wanted.iter().for_each(|at| activities[*at] = Evicted);
         }

@@ -259,7 +259,7 @@ mod tests {
 
     #[test]
     fn a_late_reader_begins_at_the_start_and_holds_the_memory() {
-        let memory = Memory::new(12);
+        let memory = Memory::new(16);
         let fill = Fill::new(None, memory.buffer());
         let mut early = join(&fill);
         assert!(fill.keep(&"ab".into()) && fill.keep(&"cd".into()));

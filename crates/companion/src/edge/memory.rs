@@ -6,6 +6,13 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
+use bytes::Bytes;
+use memmap2::MmapMut;
+
+/// The size above which a body gets pages of its own. The allocator would keep such blocks after they are freed, and on
+/// Linux that added half to the peak.
+const MAPPED_BYTES: usize = 256 * 1024;
+
 /// The two budgets of an edge.
 #[derive(Debug)]
 pub struct Memory {
@@ -29,7 +36,12 @@ impl Memory {
     /// An empty buffer for a body that is arriving.
     pub fn buffer(&self) -> Buffer {
         let share = |budget| Share { budget: Arc::clone(budget), bytes: 0 };
-        Buffer { bytes: Vec::new(), arriving: share(&self.arriving), all: share(&self.all) }
+        Buffer {
+            block: Block::Heap(Box::default()),
+            length: 0,
+            arriving: share(&self.arriving),
+            all: share(&self.all),
+        }
     }
 }
 
@@ -66,49 +78,78 @@ impl Drop for Share {
     }
 }
 
+/// Zeroed memory of a fixed size.
+#[derive(Debug)]
+enum Block {
+    Heap(Box<[u8]>),
+    Mapped(MmapMut),
+}
+
+impl Block {
+    fn new(size: usize) -> Option<Self> {
+        if size > MAPPED_BYTES {
+            MmapMut::map_anon(size).ok().map(Self::Mapped)
+        } else {
+            Some(Self::Heap(vec![0; size].into()))
+        }
+    }
+
+    fn bytes_mut(&mut self) -> &mut [u8] {
+        match self {
+            Self::Heap(bytes) => bytes,
+            Self::Mapped(pages) => pages,
+        }
+    }
+}
+
 /// The bytes of a body so far.
 #[derive(Debug)]
 pub struct Buffer {
-    bytes: Vec<u8>,
+    block: Block,
+    length: usize,
     arriving: Share,
     all: Share,
 }
 
 impl Buffer {
     /// Makes room for a body of this length. Returns false if a budget has none.
-    pub fn reserve(&mut self, length: usize) -> bool {
-        let is_small = length <= self.arriving.budget.limit / SMALL_FRACTION;
-        let fits = (is_small || self.arriving.resize(length)) && self.all.resize(length);
-        if fits {
-            self.bytes.reserve_exact(length - self.bytes.len());
-        }
-        fits
+    pub fn reserve(&mut self, size: usize) -> bool {
+        let is_small = size <= self.arriving.budget.limit / SMALL_FRACTION;
+        let fits = (is_small || self.arriving.resize(size)) && self.all.resize(size);
+        let Some(mut block) = fits.then(|| Block::new(size)).flatten() else { return false };
+        block.bytes_mut()[..self.length].copy_from_slice(self.as_ref());
+        self.block = block;
+        true
     }
 
     /// Appends a part. Returns false if there is no room for it.
     pub fn push(&mut self, part: &[u8]) -> bool {
-        let length = self.bytes.len() + part.len();
-        // It grows by a quarter, so that a body without a length is not copied for each part.
-        let capacity = length.max(self.bytes.len() + self.bytes.len() / 4);
-        let fits = length <= self.bytes.capacity() || self.reserve(capacity);
+        let end = self.length + part.len();
+        // It doubles, so that a body without a length is not copied for each part.
+        let fits = end <= self.block.bytes_mut().len() || self.reserve(end.max(2 * self.length));
         if fits {
-            self.bytes.extend_from_slice(part);
+            self.block.bytes_mut()[self.length..end].copy_from_slice(part);
+            self.length = end;
         }
         fits
     }
 
     /// The complete body. Its bytes count until the last reference is dropped, even after the store has evicted it.
-    pub fn finish(mut self) -> bytes::Bytes {
-        self.bytes.shrink_to_fit();
+    pub fn finish(mut self) -> Bytes {
+        if self.length < self.block.bytes_mut().len() {
+            self.reserve(self.length);
+        }
         self.arriving.resize(0);
-        self.all.resize(self.bytes.len());
-        bytes::Bytes::from_owner(self)
+        Bytes::from_owner(self)
     }
 }
 
 impl AsRef<[u8]> for Buffer {
     fn as_ref(&self) -> &[u8] {
-        &self.bytes
+        match &self.block {
+            Block::Heap(bytes) => &bytes[..self.length],
+            Block::Mapped(pages) => &pages[..self.length],
+        }
     }
 }
 
@@ -121,7 +162,7 @@ mod tests {
         let memory = Memory::new(1000);
         let complete = || {
             let mut buffer = memory.buffer();
-            assert!(buffer.push(&[0; 300]) && buffer.push(&[0; 200]));
+            assert!(buffer.push(&[0; 250]) && buffer.push(&[0; 250]));
             assert!(!memory.buffer().reserve(4) && memory.buffer().reserve(3));
             buffer.finish()
         };
@@ -129,5 +170,13 @@ mod tests {
         assert!(!memory.buffer().reserve(500));
         bodies.pop();
         assert!(memory.buffer().reserve(500));
+    }
+
+    #[test]
+    fn a_body_keeps_its_bytes_when_it_moves_to_pages_of_its_own() {
+        let body = Vec::from_iter((0..3 * MAPPED_BYTES).map(|nth| (nth % 251) as u8));
+        let mut buffer = Memory::new(1 << 30).buffer();
+        assert!(body.chunks(70_001).all(|part| buffer.push(part)));
+        assert_eq!(buffer.finish(), body);
     }
 }
