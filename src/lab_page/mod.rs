@@ -218,7 +218,7 @@ impl Component for LabPage {
         if *many != old.many || ctx.props().visit != old.visit {
             self.address.measured(many);
         }
-        if *real != old.real {
+        if *real != old.real || ctx.props().visit != old.visit {
             self.address.shown(real);
         }
         let is_new = self.address.is_new(link, guide) || self.controls.is_none() && *tab != old.tab;
@@ -343,6 +343,8 @@ impl LabPage {
             }
             PageMsg::Real(real) => {
                 self.address.show(real.to_string());
+                // A reload must not find the room before this one.
+                self.write_address();
                 self.renew(ctx);
             }
             PageMsg::Share(wanted) => {

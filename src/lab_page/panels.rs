@@ -45,7 +45,7 @@ impl LabPage {
             html! { <>{self.check_panel(ctx, session)}{onward}</> }
         });
         let real = (lab.real)().map(|_| {
-            let (wanted, on_want) = (ctx.props().real.clone(), self.on_want.clone());
+            let (wanted, on_want) = (self.address.real().to_owned(), self.on_want.clone());
             let onward = Steps::of(&lab).map(|_| {
                 let button = tag!(button, class: "go")
                     .clicked(ctx.link().callback(|_| PageMsg::BreakAfterReal))

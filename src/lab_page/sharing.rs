@@ -90,7 +90,8 @@ impl LabPage {
             tab,
         });
         let Some(options) = embed else { return share::copy("Link", address, on_told) };
-        share::copy("Code", Embed(&options).code(&address, card.title), on_told);
+        let what = if self.show.tab == Tab::Real { "Code of the simulation" } else { "Code" };
+        share::copy(what, Embed(&options).code(&address, card.title), on_told);
     }
 }
 

@@ -126,7 +126,7 @@ fn embedding(on_want: &Callback<Wanted>) -> Tag {
         Wanted::Embed(if chosen.is_empty() { PAUSED.to_owned() } else { chosen.join(",") })
     });
     tag!(fieldset)
-        .child(tag!(legend).text("Embed it in your page, with"))
+        .child(tag!(legend).text("Embed the simulation in your page, with"))
         .children(boxes)
         .child(closing("Copy the code to embed it").clicked(copy))
 }

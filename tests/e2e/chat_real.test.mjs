@@ -2,10 +2,10 @@
 // Whoever is cut off misses nothing and says nothing twice, and the model finds nothing to object to.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { isDeepStrictEqual } from "node:util";
 
 import { violations } from "./support/axe.mjs";
 import { cable } from "./support/cable.mjs";
+import { address, button, connected, freshRoom, here, panel, say, seat, sees, sit, texts } from "./support/chat.mjs";
 import { boxOf, fresh, launch, open, started, WITH_WORKER } from "./support/chromium.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 import { until } from "./support/waits.mjs";
@@ -18,52 +18,6 @@ before(async () => {
 });
 
 after(() => browser?.close());
-
-const panel = (page) => page.locator(".chat-real");
-const seat = (page, nth = 0) => page.locator(".chat-seat").nth(nth);
-const button = (where, name) => where.getByRole("button", { name, exact: true });
-
-// Each test has rooms of its own: the companion keeps them.
-let rooms = 0;
-const freshRoom = (name = "room") => `${name}-${Date.now().toString(36)}-${(rooms += 1)}`;
-
-const address = (at, room) => `${at}#/lab/chat?real=${encodeURIComponent(room)}`;
-
-async function sit(page, room, name, at = site) {
-  await page.goto(address(at, room));
-  await started(page);
-  await connected(page);
-  if (name) {
-    await rename(page, name);
-  }
-}
-
-const connected = (page, nth = 0) =>
-  seat(page, nth).getByRole("status").filter({ hasText: "✓ Connected." }).waitFor();
-
-async function rename(page, name, nth = 0) {
-  await seat(page, nth).getByLabel("Your name").fill(name);
-  await seat(page, nth).getByLabel("Your name").press("Tab");
-  await here(page, `${name} (you)`, nth);
-}
-
-const here = (page, name, nth = 0) =>
-  seat(page, nth).getByRole("list", { name: "Who is here" }).getByText(name).waitFor();
-
-async function say(page, text, nth = 0) {
-  const field = seat(page, nth).getByRole("textbox", { name: "Message" });
-  await field.fill(text);
-  await field.press("Enter");
-}
-
-const texts = (page, nth = 0) => seat(page, nth).locator(".chat-log .chat-text").allInnerTexts();
-
-// Waits until a person sees just these messages, in this order.
-async function sees(page, expected, nth = 0) {
-  // Where they do not come, the assertion says what is seen instead.
-  await until(async () => isDeepStrictEqual(await texts(page, nth), expected)).catch(() => {});
-  assert.deepEqual(await texts(page, nth), expected);
-}
 
 // Waits for the verdict of the model, and returns what stands beside each law.
 async function judged(page) {
@@ -79,6 +33,7 @@ const held = (page) =>
 test("people in two browsers talk, whatever they are called", async () => {
   const [one, two] = [await open(browser), await open(browser)];
   const room = freshRoom("日本語");
+  await one.page.route("**/chat/about", (route) => route.fulfill({ json: { durable: true } }));
   await sit(one.page, room, "ليلى");
   // A link to a room leads to it, and not to the stage above.
   await one.page.waitForFunction(() => {
@@ -140,7 +95,7 @@ test("a member and what it said without a connection outlive a reload", async ()
   await sit(page, room, "Ada");
   await say(page, "first");
   await sees(page, ["first"]);
-  await seat(page).getByText("✓ stored").waitFor();
+  await seat(page).getByText("◷ pending").waitFor({ state: "detached" });
   await button(seat(page), "Disconnect").click();
   await say(page, "second");
   await seat(page).getByText("◷ pending").waitFor();
@@ -281,6 +236,8 @@ test("without a companion the tabs talk, and another keeps the rooms when one is
   await sees(second, ["one", "two", "three"]);
   await sees(third, ["one", "two", "three"]);
   assert.equal((await judged(second)).length, 5);
+  await seat(second).getByText("✓ acknowledged").waitFor();
+  assert.doesNotMatch(await panel(second).innerText(), /stored/);
   await context.close();
   await host.close();
 });
@@ -301,6 +258,7 @@ test("what a server refuses, or cannot store yet, is told with a way on", async 
       }
     });
   });
+  await page.route("**/chat/about", (route) => route.fulfill({ json: { durable: true } }));
   await sit(page, room);
   server.tell({ waiting: { room, waiting: true } });
   const status = (text) => seat(page).getByRole("status").filter({ hasText: text }).waitFor();
@@ -342,8 +300,12 @@ test("a member who joins from elsewhere leaves this tab, which may go on as anot
   ]);
   await started(copy);
   await connected(copy);
+  await button(seat(page), "Join as a new member").waitFor();
+  await say(page, "meanwhile");
   await button(seat(page), "Join as a new member").click();
   await connected(page);
+  await sees(page, ["meanwhile"]);
+  await button(seat(page), "Discard").click();
   await say(copy, "hello");
   await sees(page, ["hello"]);
   assert.equal(await seat(page).locator(".own").count(), 0);

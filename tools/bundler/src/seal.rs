@@ -91,8 +91,8 @@ fn policy(html: &str) -> Result<String> {
         // Files come from this site alone. WebSockets may lead anywhere: to a companion on the reader's
         // machine, and to whatever address a reader types, which no list can hold. By the letter of CSP
         // level 3 `ws:` would match requests over HTTP as well. Chromium takes it for WebSockets alone, and
-        // a test checks that.
-        "connect-src 'self' ws: wss:",
+        // a test checks that. Such a companion is asked one thing over HTTP: whether its chat survives a crash.
+        "connect-src 'self' ws: wss: http://*:*/chat/about https://*:*/chat/about",
         &format!("style-src 'self'{}", digests("style")?),
         // A picture sets lengths and colours of its parts as attributes.
         "style-src-attr 'unsafe-inline'",
@@ -156,7 +156,9 @@ mod tests {
     fn a_page_may_call_any_websocket_and_load_from_nowhere_else() {
         let sealed = seal(ANCHOR, None).unwrap();
         assert!(sealed.contains("default-src 'none'; "));
-        assert!(sealed.contains("; connect-src 'self' ws: wss:; "));
+        assert!(sealed.contains(
+            "; connect-src 'self' ws: wss: http://*:*/chat/about https://*:*/chat/about; "
+        ));
     }
 
     #[test]

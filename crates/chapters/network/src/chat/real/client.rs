@@ -114,6 +114,10 @@ impl Client {
             conversation.member.pending().any(|own| Some(own.mine) == mine)
         };
         let nth = nth.or_else(|| self.conversations.iter().position(has_sent));
+        // A refusal is the answer that a joining member has waited for.
+        if let Some(conversation) = nth.map(|nth| &mut self.conversations[nth]) {
+            conversation.is_waiting &= conversation.is_in;
+        }
         match (nth, mine, why) {
             (Some(nth), _, Refusal::NotJoined) => return vec![self.rejoin(nth)],
             (Some(nth), _, Refusal::TooFast | Refusal::Full) => {
@@ -242,7 +246,7 @@ mod tests {
         client.receive(Tell::Stored { room: room(), mine: *mine, at: at(1) }, 0.0);
         let shown: Vec<SendStatus> =
             client.conversations[0].pending().map(|(.., own)| own).collect();
-        assert_eq!(shown, [SendStatus::Stored]);
+        assert_eq!(shown, [SendStatus::Acknowledged]);
         client.receive(Tell::Said { room: room(), said: vec![said(1, 7, "one")] }, 0.0);
         assert_eq!(client.conversations[0].pending().count(), 0);
     }
@@ -254,6 +258,19 @@ mod tests {
         assert!(client.conversations[0].is_waiting);
         client.receive(welcome(Resumed::Whole, 0, vec![]), 0.0);
         assert!(!client.conversations[0].is_waiting);
+    }
+
+    #[test]
+    fn a_connection_that_delivers_a_long_history_is_alive() {
+        let mut client = client();
+        client.send(&room(), text("one"));
+        client.receive(welcome(Resumed::Whole, 0, vec![]), 0.0);
+        for seq in 1..=5 {
+            assert!(!client.conversations[0].is_dead(seq as f64 * 10_000.0));
+            client.receive(Tell::Said { room: room(), said: vec![said(seq, 9, "old")] }, 0.0);
+        }
+        assert!(!client.conversations[0].is_dead(60_000.0));
+        assert!(client.conversations[0].is_dead(80_000.0));
     }
 
     #[test]

@@ -48,6 +48,8 @@ pub struct Conversation {
     pub refused: Option<String>,
     /// The messages that could not be sent.
     pub failed: Vec<FailedMessage>,
+    /// What the user has typed here, and not sent yet.
+    pub draft: String,
     /// What has happened to the stream since the member left, where the user should know.
     pub resumed: Resumed,
     /// Stored, and not received yet.
@@ -92,7 +94,7 @@ pub enum SendStatus {
     /// It is not acknowledged.
     Pending,
     /// It is.
-    Stored,
+    Acknowledged,
 }
 
 impl Conversation {
@@ -123,6 +125,7 @@ impl Conversation {
             is_waiting: false,
             refused: None,
             failed: Vec::new(),
+            draft: String::new(),
             resumed: Resumed::Whole,
             acknowledged: Vec::new(),
             echoed: Vec::new(),
@@ -141,10 +144,17 @@ impl Conversation {
     /// The member's own messages that are shown below the stream: those that wait, and those that
     /// are stored and were not received yet.
     pub fn pending(&self) -> impl Iterator<Item = (u64, &Text, SendStatus)> {
-        let acknowledged =
-            self.acknowledged.iter().map(|(at, text)| (at.id.get(), text, SendStatus::Stored));
+        let acknowledged = self
+            .acknowledged
+            .iter()
+            .map(|(at, text)| (at.id.get(), text, SendStatus::Acknowledged));
         let waits = self.member.pending().filter(|pending| !self.echoed.contains(&pending.mine));
         acknowledged.chain(waits.map(|pending| (pending.mine, &pending.said, SendStatus::Pending)))
+    }
+
+    /// How many of the user's messages may exist only in this tab, the draft included.
+    pub fn unsent(&self) -> usize {
+        self.member.pending().len() + self.failed.len() + usize::from(!self.draft.trim().is_empty())
     }
 
     /// How many messages of others the user has not read.
@@ -182,6 +192,7 @@ impl Conversation {
     pub fn lost(&mut self) {
         (self.is_in, self.is_waiting, self.due_ms, self.waits_since_ms) =
             (false, false, None, None);
+        self.refused = None;
         self.here.clear();
         self.typing.clear();
         self.typing_sent_ms = f64::MIN;
@@ -209,6 +220,8 @@ impl Conversation {
 
     /// New messages have arrived. `false` when one before them is missing.
     pub fn receive(&mut self, all: Vec<Said>) -> bool {
+        // An acknowledgement can wait behind a long history, and the connection is alive meanwhile.
+        self.waits_since_ms = None;
         for said in all {
             match self.member.hear(said.at()) {
                 Delivery::Next => self.push(said),
@@ -331,6 +344,11 @@ impl Conversation {
     pub fn schedule_retry(&mut self, why: String, now_ms: f64) {
         self.refused = Some(why);
         self.due_ms = Some(now_ms + RETRY_MS);
+    }
+
+    /// Whether a retry is scheduled.
+    pub fn will_retry(&self) -> bool {
+        self.due_ms.is_some()
     }
 
     /// Whether the scheduled retry is due. If so, it is cleared.

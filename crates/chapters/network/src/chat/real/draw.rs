@@ -2,7 +2,7 @@
 
 use super::conversation::{Conversation, FailedMessage, SendStatus};
 use super::transport::{Backend, OfflineReason};
-use super::user_action::{InvalidInput, UserAction};
+use super::user_action::{Exit, InvalidInput, UserAction};
 use super::window::{ChatWindow, WindowProps};
 use crate::chat::bounds::{Name, RoomName};
 use crate::chat::protocol::{Person, Said};
@@ -14,7 +14,7 @@ use js_sys::Date;
 use kernel::decimal::fixed;
 use lab_kit::web::browser::command_key;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, HtmlInputElement};
+use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -32,7 +32,9 @@ pub fn window(
     let conversation = window.client.conversation(&window.room);
     // Two people may have one name.
     let label = format!("{}, place {}", window.client.name, props.slot + 1);
-    let log = conversation.map(|conversation| log(conversation, on));
+    // Only a room that survives a crash has stored a message.
+    let done = if window.is_durable { "✓ stored" } else { "✓ acknowledged" };
+    let log = conversation.map(|conversation| log(conversation, done, on));
     tag!(section, class: "chat-seat", "aria-label": label, "data-place": props.slot)
         .child(head(window, props, on))
         .child(rooms(window, on))
@@ -75,7 +77,7 @@ fn head(window: &ChatWindow, props: &WindowProps, on: &Callback<UserAction>) -> 
         .text(label);
     let remove = props.on_remove.as_ref().map(|_| {
         tag!(button, type: "button", class: "small")
-            .clicked(on.reform(|_| UserAction::Remove))
+            .clicked(on.reform(|_| UserAction::Exit(Exit::Remove)))
             .text("Remove")
     });
     tag!(header, class: "chat-head").child(input).child(cut).maybe(remove).maybe(invalid)
@@ -137,12 +139,19 @@ fn joined(conversation: &Conversation) -> (&'static str, String) {
         Some(why) if conversation.is_in => {
             ("tone-wait", ["◷ Refused for now: ", why, ". The page will send it again."].concat())
         }
-        Some(why) => ("tone-lost", ["✕ You cannot join: ", why].concat()),
-        None if conversation.is_waiting => {
-            let words = "◷ The storage does not respond. Your messages wait, and nothing is lost.";
-            ("tone-wait", words.to_owned())
+        _ if conversation.is_waiting => {
+            ("tone-wait", "◷ The storage does not respond. Your messages wait.".to_owned())
         }
-        None if !conversation.is_in => ("tone-wait", "◷ Joining the room.".to_owned()),
+        Some(why) => {
+            let next = match conversation.will_retry() {
+                true => ". The page keeps trying, and your messages wait.",
+                false => ".",
+            };
+            ("tone-lost", ["✕ You cannot join: ", why.trim_end_matches('.'), next].concat())
+        }
+        None if !conversation.is_in => {
+            ("tone-wait", "◷ Joining the room. Your messages wait.".to_owned())
+        }
         None => ("tone-ok", "✓ Connected.".to_owned()),
     }
 }
@@ -212,7 +221,7 @@ fn rooms(window: &ChatWindow, on: &Callback<UserAction>) -> Tag {
         .child(tag!(button, class: "small").text("Join"));
     let leave = (window.client.conversations.len() > 1).then(|| {
         tag!(button, type: "button", class: "small plain")
-            .clicked(on.reform(|_| UserAction::Leave))
+            .clicked(on.reform(|_| UserAction::Exit(Exit::Leave)))
             .text("Leave this room")
     });
     let invalid = match &window.invalid {
@@ -227,6 +236,31 @@ fn rooms(window: &ChatWindow, on: &Callback<UserAction>) -> Tag {
         )
         .child(tag!(span).maybe(leave))
         .maybe(invalid)
+        .maybe(exit_question(window, on))
+}
+
+/// Asks before messages are discarded that exist only in this tab.
+fn exit_question(window: &ChatWindow, on: &Callback<UserAction>) -> Option<Tag> {
+    let exit = window.exit?;
+    let words = match window.unsent(exit) {
+        0 => return None,
+        1 => "1 message is not sent yet.".to_owned(),
+        unsent => format!("{unsent} messages are not sent yet."),
+    };
+    let button = |label: &'static str, action: UserAction| {
+        tag!(button, type: "button", class: "small")
+            .clicked(on.reform(move |_| action.clone()))
+            .text(label)
+    };
+    let discard = match exit {
+        Exit::Leave => "Discard and leave",
+        Exit::Remove => "Discard and remove",
+    };
+    let question = tag!(div, class: "row chat-exit")
+        .child(tag!(p, class: "tone-wait", role: "alert").text(words))
+        .child(button("Stay", UserAction::Stay))
+        .child(button(discard, UserAction::ConfirmExit));
+    Some(question)
 }
 
 /// Who is in the room, and who is typing.
@@ -249,8 +283,9 @@ fn here(conversation: &Conversation, now_ms: f64) -> Tag {
         .child(tag!(span, class: "chat-typing").children(typists).text(verb))
 }
 
-/// The messages. The style sheet keeps the list scrolled to its end, also when a message is added.
-fn log(conversation: &Conversation, on: &Callback<UserAction>) -> Tag {
+/// The messages. The style sheet keeps the list scrolled to its end, also when a message is added. `done` is the
+/// sign of an acknowledged message.
+fn log(conversation: &Conversation, done: &'static str, on: &Callback<UserAction>) -> Tag {
     let older = conversation.has_older.then(|| {
         tag!(button, type: "button", class: "small", disabled: !conversation.is_in)
             .clicked(on.reform(|_| UserAction::Older))
@@ -259,8 +294,8 @@ fn log(conversation: &Conversation, on: &Callback<UserAction>) -> Tag {
     let notice = match conversation.resumed {
         Resumed::Whole => None,
         Resumed::Missed => Some(
-            "You were away for so long that some messages are missing here. “Older messages” loads \
-             what the server still has.",
+            "You were away for so long that some messages are missing here. A room keeps only its \
+             latest messages.",
         ),
         Resumed::Anew => {
             Some("The server has lost the earlier messages of this room. The room starts again.")
@@ -276,13 +311,13 @@ fn log(conversation: &Conversation, on: &Callback<UserAction>) -> Tag {
             lines.push(tag!(li, class: "chat-mark").key("mark").text("new since you looked"));
             before = None;
         }
-        lines.push(line(conversation, said, before));
+        lines.push(line(conversation, said, before, done));
         before = Some(said);
     }
     let pending = conversation.pending().map(|(key, text, own)| {
         let sign = match own {
             SendStatus::Pending => "◷ pending",
-            SendStatus::Stored => "✓ stored",
+            SendStatus::Acknowledged => done,
         };
         own_line(["own ", &key.to_string()].concat(), text, sign)
     });
@@ -300,7 +335,12 @@ fn log(conversation: &Conversation, on: &Callback<UserAction>) -> Tag {
 }
 
 /// A message of the stream.
-fn line(conversation: &Conversation, said: &Said, before: Option<&Said>) -> Tag {
+fn line(
+    conversation: &Conversation,
+    said: &Said,
+    before: Option<&Said>,
+    done: &'static str,
+) -> Tag {
     let is_own = Some(said.who) == conversation.who;
     let at_ms = timestamp_ms(said.id);
     let is_together = before.is_some_and(|before| {
@@ -313,12 +353,12 @@ fn line(conversation: &Conversation, said: &Said, before: Option<&Said>) -> Tag 
             .child(tag!(bdi).text(said.name.to_string()))
             .child(tag!(time).text(clock(at_ms)))
     });
-    let stored = is_own.then(|| tag!(span, class: "chat-sign").text("✓ stored"));
+    let sign = is_own.then(|| tag!(span, class: "chat-sign").text(done));
     tag!(li, class: if is_own { "own" } else { "other" })
         .key(said.seq)
         .maybe(who)
         .child(tag!(p, class: "chat-text", dir: "auto").text(said.text.to_string()))
-        .maybe(stored)
+        .maybe(sign)
 }
 
 fn own_line(key: String, text: &str, sign: &'static str) -> Tag {
@@ -363,11 +403,16 @@ fn composer(window: &ChatWindow, on: &Callback<UserAction>) -> Tag {
             }
         })
     };
+    let draft =
+        window.client.conversation(&window.room).map(|conversation| conversation.draft.clone());
+    let typed = on.reform(|event: InputEvent| {
+        UserAction::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
     let placeholder = ["Message to ", &window.room].concat();
     let field = tag!(textarea, rows: 1_u32, dir: "auto", placeholder: placeholder,
         "aria-label": "Message", "aria-invalid": invalid.as_ref().map(|_| "true"))
-    .node_ref(window.draft.clone())
-    .typed(on.reform(|_| UserAction::Type))
+    .value(draft.unwrap_or_default().into())
+    .typed(typed)
     .pressed(pressed);
     tag!(form, class: "chat-composer")
         .on_submit(move |event| {

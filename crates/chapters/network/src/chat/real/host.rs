@@ -29,8 +29,8 @@ const MEMBERS_MAX: usize = 64;
 pub trait RoomStorage {
     /// What is kept of a room.
     fn load(&self, room: &RoomName) -> Option<String>;
-    /// Keeps a room. `false` where it could not.
-    fn save(&self, room: &RoomName, text: &str) -> bool;
+    /// Keeps a room, or says why it cannot.
+    fn save(&self, room: &RoomName, text: &str) -> Result<(), &'static str>;
 }
 
 /// The id of a connection to a member.
@@ -201,8 +201,8 @@ impl<S: RoomStorage> Host<S> {
             SubmitOutcome::Waits => {
                 let Some(entry) = next.settle() else { return };
                 let (at, said) = (entry.at, vec![Said::from(entry)]);
-                if !write(&next).is_some_and(|text| self.storage.save(&room, &text)) {
-                    let why = "this browser has no storage left for this site";
+                let text = write(&next).ok_or("the room cannot be written");
+                if let Err(why) = text.and_then(|text| self.storage.save(&room, &text)) {
                     return outputs.push(full(connection, room, Some(mine), why));
                 }
                 hosted.room = next;
@@ -306,9 +306,9 @@ fn read(text: &str) -> Option<Room<Content>> {
     Some(room)
 }
 
-/// The latest message of a room that is kept, by its id: ids are in the order of time.
-pub fn latest(text: &str) -> Option<Id> {
-    read(text).map(|room| room.tail().id)
+/// When the latest message of a room that is kept was sent, in milliseconds since 1970.
+pub fn latest_ms(text: &str) -> Option<f64> {
+    read(text).map(|room| TWITTER.instant_ms(TWITTER.unpack(room.tail().id.get()).ticks) as f64)
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@
 //! the browser or the connection. A [`transport`] carries the member's requests to a companion, or to the tab that is
 //! the [`host`] ([`tabs`]). A [`window`] shows the member to a user ([`draw`]) and handles each [`user_action`]. The
 //! [`panel`] holds the windows, follows links ([`room_link`]) and keeps a [`record`] of everything that was sent and
-//! received, which the model checks ([`verdict`]).
+//! received, which the model checks ([`verdict`]). [`probe`] asks a server what it is.
 
 mod client;
 mod conversation;
@@ -12,6 +12,7 @@ mod draw;
 mod host;
 mod names;
 mod panel;
+mod probe;
 mod record;
 mod room_link;
 mod storage;

@@ -1,10 +1,11 @@
 //! The panel: who keeps the rooms, which members this page has, and what the model says about them.
 
 mod backend_picker;
+mod place;
 
 use super::names;
 use super::record::{CheckResult, Record, RecordedEvent};
-use super::room_link::RoomLink;
+use super::room_link::{Place, RoomLink};
 use super::storage;
 use super::tabs::Leader;
 use super::transport::Backend;
@@ -18,6 +19,7 @@ use gloo::timers::callback::{Interval, Timeout};
 use lab_kit::web::browser::now_ms;
 use lab_kit::web::download;
 use lab_kit::web::real::{PanelContext, noted, screen};
+use place::Site;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use widgets::tag;
@@ -26,7 +28,7 @@ use yew::prelude::*;
 
 const NOTE: &str = "The log is drawn as far as a member of this page has received it.";
 const INTRODUCTION: &str = "It runs the rules that the model checks. “cargo run” starts \
-                            the server. A message is pending until it is stored. After a \
+                            the server. A message is pending until it is acknowledged. After a \
                             disconnect you receive what you missed, and nothing appears twice.";
 /// Where a companion keeps its rooms.
 const CHAT: &str = "ws/chat";
@@ -34,8 +36,6 @@ const CHAT: &str = "ws/chat";
 const LOBBY: &str = "lobby";
 /// The most chat windows on one page.
 const WINDOWS_MAX: u32 = 4;
-/// How long the page waits for a companion at its own address, in milliseconds. After that, the tabs keep the rooms.
-const GRACE_MS: u32 = 800;
 /// When nothing has arrived for so long, in milliseconds, nothing is on its way any more.
 const QUIET_MS: f64 = 3_000.0;
 const TICK_MS: u32 = 500;
@@ -49,7 +49,7 @@ pub struct PanelProps {
 
 /// Who keeps the rooms, as a user chooses it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Choice {
+pub enum Choice {
     /// The companion that serves the page.
     SameOrigin,
     /// The tabs of this browser.
@@ -60,10 +60,16 @@ enum Choice {
 
 /// Events of the panel.
 pub enum PanelMsg {
-    /// The wait for a companion at the page's address is over.
-    Begin,
-    /// The user chooses who keeps the rooms, by the index in the list.
-    Choose(usize),
+    /// It is time to ask the page's site again.
+    Probe,
+    /// The page's site has answered, or failed to.
+    Site(Site),
+    /// The user chooses who keeps the rooms.
+    Choose(Choice),
+    /// A user writes a message.
+    Write,
+    /// Whether the server's rooms survive a crash, if it says so.
+    Durable(Option<bool>),
     /// Another address is typed.
     Address(String),
     /// The user connects to the companion at that address.
@@ -89,13 +95,16 @@ pub enum PanelMsg {
 /// The panel.
 pub struct Panel {
     origin: PageOrigin,
+    site: Site,
+    /// The user's room, and who keeps it.
+    link: RoomLink,
+    /// None while the page waits for its site.
     choice: Option<Choice>,
-    /// Whether the user has chosen.
-    is_chosen: bool,
     backend: Option<Backend>,
+    /// Whether the server's rooms survive a crash, if it says so.
+    is_durable: Option<bool>,
     address: String,
     invalid: Option<String>,
-    room: RoomName,
     /// Why the room of the link cannot be opened.
     refusal: Option<OutOfBounds>,
     windows: Vec<u32>,
@@ -111,7 +120,7 @@ pub struct Panel {
     recorded_ms: Option<f64>,
     check_result: Option<CheckResult>,
     _leader: Option<Leader>,
-    _grace: Timeout,
+    _probe: Option<Timeout>,
     _tick: Interval,
 }
 
@@ -120,16 +129,17 @@ impl Component for Panel {
     type Properties = PanelProps;
 
     fn create(ctx: &Context<Self>) -> Panel {
-        let (begin, tick) = (ctx.link().clone(), ctx.link().clone());
+        let tick = ctx.link().clone();
         let context = &ctx.props().context;
         let mut panel = Panel {
             origin: PageOrigin::here(),
+            site: Site::Asked,
+            link: RoomLink { room: lobby(), place: Place::Site },
             choice: None,
-            is_chosen: false,
             backend: None,
+            is_durable: None,
             address: [ON_THIS_MACHINE, CHAT].concat(),
             invalid: None,
-            room: lobby(),
             refusal: None,
             windows: vec![0],
             to_focus: None,
@@ -140,45 +150,56 @@ impl Component for Panel {
             recorded_ms: None,
             check_result: None,
             _leader: None,
-            _grace: Timeout::new(GRACE_MS, move || begin.send_message(PanelMsg::Begin)),
+            _probe: None,
             _tick: Interval::new(TICK_MS, move || tick.send_message(PanelMsg::Tick)),
         };
-        panel.follow(&context.wanted);
-        if context.has_companion && !panel.is_chosen {
-            panel.choose(Choice::SameOrigin);
+        // A tab that has a member at the site's companion waits for that companion, whatever answers in its place.
+        if context.has_companion || storage::has_member(&panel.same_origin()) {
+            panel.site = Site::Companion;
+        } else {
+            panel.probe(ctx);
         }
+        if !context.wanted.is_empty() {
+            panel.follow(&context.wanted);
+        } else if let Some(last) = storage::load_link() {
+            panel.follow(&last);
+            panel.write_link(ctx);
+        }
+        panel.open_place();
         panel
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &PanelProps) -> bool {
         let context = &ctx.props().context;
-        // A conversation among the tabs goes on there, even if a companion starts meanwhile.
-        let is_settled =
-            self.is_chosen || self.members().iter().any(|member| member.position() > 0);
-        if context.has_companion && !old.context.has_companion && !is_settled {
-            self.choose(Choice::SameOrigin);
+        if context.has_companion {
+            self.on_site(ctx, Site::Companion);
         }
-        if context.wanted != old.context.wanted {
-            self.follow(&context.wanted);
+        match &*context.wanted {
+            wanted if wanted == &*old.context.wanted => {}
+            // A link to another tab of the lab says nothing of the room.
+            "" => self.write_link(ctx),
+            wanted => self.follow(wanted),
         }
         true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: PanelMsg) -> bool {
         match msg {
-            PanelMsg::Begin if self.choice.is_some() => return false,
-            PanelMsg::Begin => self.choose(Choice::Tabs),
-            PanelMsg::Choose(nth) => {
-                self.is_chosen = true;
-                if let Some((choice, _)) = self.choices(&ctx.props().context).get(nth) {
-                    self.choose(*choice);
-                }
+            PanelMsg::Probe => self.probe(ctx),
+            PanelMsg::Site(site) => self.on_site(ctx, site),
+            PanelMsg::Choose(choice) => self.choose(ctx, choice),
+            PanelMsg::Write => {
+                self.settle(ctx);
+                return false;
             }
+            PanelMsg::Durable(is_durable) => self.is_durable = is_durable,
             PanelMsg::Address(address) => (self.address, self.invalid) = (address, None),
             PanelMsg::Connect => match address::read(&self.address, self.origin.is_secure) {
                 Ok(address) => {
-                    let backend = Backend::Server(address.to_owned().into());
-                    self.use_backend(backend);
+                    let address = address.to_owned();
+                    self.use_backend(Some(Backend::Server(address.clone().into())));
+                    self.link.place = Place::Server(address);
+                    self.write_link(ctx);
                 }
                 Err(why) => self.invalid = Some(why.to_string()),
             },
@@ -190,11 +211,14 @@ impl Component for Panel {
             }
             PanelMsg::Room(room) => {
                 self.check_result = self.record.judge(&room);
-                (self.room, self.refusal) = (room, None);
-                ctx.props().context.on_want.emit(self.room_link().write().into());
+                (self.link.room, self.refusal) = (room, None);
+                self.write_link(ctx);
             }
             PanelMsg::Company(has_company) => self.has_company = has_company,
             PanelMsg::Observed(observed) => {
+                if observed.1.position() > 0 {
+                    self.settle(ctx);
+                }
                 let slot = observed.1.slot as usize;
                 self.observed[slot] = Some(observed);
             }
@@ -204,7 +228,7 @@ impl Component for Panel {
                 self.to_focus = Some(0);
             }
             PanelMsg::Save => {
-                if let Some(text) = self.record.text(&self.room) {
+                if let Some(text) = self.record.text(&self.link.room) {
                     download::save("chat-journal.txt", "text/plain", &text);
                 }
             }
@@ -237,26 +261,27 @@ impl Component for Panel {
                         .text("Add a person")
                 });
         let on_save = link.callback(|_| PanelMsg::Save);
-        let waits = self.choice.is_none().then(|| {
-            tag!(p, class: "soft", role: "status")
-                .text("◷ Looking for a server at this page’s address.")
-        });
+        let waits = self.choice.is_none().then(|| self.wait_for_site(ctx));
         let class = if context.width >= 700 { "chat-seats" } else { "chat-seats narrow" };
         let members = self.members();
         let server = if self.backend == Some(Backend::Tabs) { "One of the tabs" } else { "Server" };
         let picture = tag!(div, class: "chat-tiers")
-            .child(tag!(div, class: class).children(windows).maybe(invitation))
+            .child(tag!(div, class: class).children(windows).maybe(invitation.or(waits)))
             .child(noted(observed::draw(&members, server, context.width).into(), NOTE));
         let controls = tag!(div)
             .child(tag!(div, class: "row").maybe(more).child(self.copy_link()))
-            .child(tag!(div).maybe(waits))
             .child(
                 tag!(div, class: "chat-place").maybe(self.choice.map(|_| self.backend_picker(ctx))),
             )
             .child(tag!(p, class: "soft chat-about").text(INTRODUCTION));
         tag!(div, class: "chat-real")
             .child(screen(self.description(), tag!(p).text(answer(&members)), picture, controls))
-            .child(verdict(self.check_result.as_ref(), &self.record, on_save))
+            .child(verdict(
+                self.check_result.as_ref(),
+                &self.record,
+                self.is_durable == Some(true),
+                on_save,
+            ))
             .into()
     }
 
@@ -274,7 +299,7 @@ impl Panel {
     fn members(&self) -> Vec<&Observed> {
         let open = self.windows.iter().filter(|_| self.backend.is_some());
         let known = open.filter_map(|slot| self.observed[*slot as usize].as_ref());
-        known.filter(|(room, _)| *room == self.room).map(|(_, member)| member).collect()
+        known.filter(|(room, _)| *room == self.link.room).map(|(_, member)| member).collect()
     }
 
     /// A sentence that says where this chat runs.
@@ -284,62 +309,6 @@ impl Panel {
             Some(Backend::Tabs) => "A real chat between this browser’s tabs, without a server.",
             None => "A real chat.",
         }
-    }
-
-    /// The choices of who keeps the rooms.
-    fn choices(&self, context: &PanelContext) -> Vec<(Choice, String)> {
-        let beside = ["the server at ", address::server(&self.origin.beside)].concat();
-        let beside = context.has_companion.then_some((Choice::SameOrigin, beside));
-        let tabs = (Choice::Tabs, "the tabs of this browser".to_owned());
-        let elsewhere = (Choice::Elsewhere, "another server".to_owned());
-        beside.into_iter().chain([tabs, elsewhere]).collect()
-    }
-
-    /// Follows a link. The page connects to another companion only when the user confirms it.
-    fn follow(&mut self, wanted: &str) {
-        let read = RoomLink::read(wanted);
-        self.refusal = read.as_ref().err().copied().filter(|_| !wanted.is_empty());
-        let Ok(wanted) = read else { return };
-        if let Some(server) = wanted.server.clone()
-            && self.room_link().server != wanted.server
-        {
-            (self.address, self.invalid, self.is_chosen) = (server, None, true);
-            self.choose(Choice::Elsewhere);
-        }
-        self.room = wanted.room;
-    }
-
-    /// The link to the current room.
-    fn room_link(&self) -> RoomLink {
-        let server = match (self.choice, &self.backend) {
-            (Some(Choice::Elsewhere), Some(Backend::Server(address))) => Some(address.to_string()),
-            _ => None,
-        };
-        RoomLink { room: self.room.clone(), server }
-    }
-
-    fn choose(&mut self, choice: Choice) {
-        self.choice = Some(choice);
-        match choice {
-            Choice::SameOrigin => {
-                self.use_backend(Backend::Server([&self.origin.beside, CHAT].concat().into()))
-            }
-            Choice::Tabs => self.use_backend(Backend::Tabs),
-            // The page connects only when the user confirms it, because the browser may ask for a permission first.
-            Choice::Elsewhere => (self.backend, self._leader) = (None, None),
-        }
-    }
-
-    /// Switches to a backend, and restores the windows that were saved for it.
-    fn use_backend(&mut self, backend: Backend) {
-        if self.backend.as_ref() == Some(&backend) {
-            return;
-        }
-        self._leader = (backend == Backend::Tabs).then(Leader::queue);
-        let others = (1..WINDOWS_MAX).filter(|slot| storage::load(*slot, &backend).is_some());
-        self.windows = std::iter::once(0).chain(others).collect();
-        (self.record, self.check_result, self.recorded_ms) = (Record::default(), None, None);
-        self.backend = Some(backend);
     }
 
     fn add(&mut self) {
@@ -356,7 +325,7 @@ impl Panel {
         if is_quiet {
             self.recorded_ms = None;
             self.record.rested();
-            self.check_result = self.record.judge(&self.room);
+            self.check_result = self.record.judge(&self.link.room);
         }
         is_quiet
     }
@@ -367,17 +336,20 @@ impl Panel {
         let on_room = if slot == 0 { link.callback(PanelMsg::Room) } else { Callback::noop() };
         let on_company =
             if slot == 0 { link.callback(PanelMsg::Company) } else { Callback::noop() };
+        let on_durable =
+            if slot == 0 { link.callback(PanelMsg::Durable) } else { Callback::noop() };
+        let on_write = link.callback(|()| PanelMsg::Write);
         let on_observed = link.callback(PanelMsg::Observed);
         let on_remove = (slot > 0).then(|| link.callback(move |()| PanelMsg::Remove(slot)));
         let key = match &backend {
             Backend::Server(address) => [&slot.to_string(), " ", address].concat(),
             Backend::Tabs => slot.to_string(),
         };
-        let (name, room) = (names::name(self.first_name + slot), self.room.clone());
+        let (name, room) = (names::name(self.first_name + slot), self.link.room.clone());
         let is_shown = ctx.props().context.is_shown;
         html! {
             <ChatWindow {key} {slot} {backend} {name} {room} {is_shown}
-                {on_record} {on_room} {on_company} {on_observed} {on_remove} />
+                {on_record} {on_room} {on_company} {on_durable} {on_write} {on_observed} {on_remove} />
         }
     }
 
@@ -403,9 +375,27 @@ impl Panel {
             .child(tag!(p, class: "soft").text(who))
     }
 
+    /// Stands in the place of the windows until the page's site has said whether it keeps rooms.
+    fn wait_for_site(&self, ctx: &Context<Self>) -> Tag {
+        let words = match self.site {
+            Site::Down => {
+                "◷ The server at this page’s address does not answer. The page keeps trying, and \
+                 joins the room when the server is back."
+            }
+            _ => "◷ Looking for a server at this page’s address.",
+        };
+        let tabs = tag!(button, type: "button")
+            .clicked(ctx.link().callback(|_| PanelMsg::Choose(Choice::Tabs)))
+            .text("Chat between this browser’s tabs instead");
+        tag!(section, class: "chat-invitation", "aria-label": "No room yet")
+            .key("wait")
+            .child(tag!(p, role: "status").text(words))
+            .child(tabs)
+    }
+
     /// Copies an address that opens this panel with this room.
     fn copy_link(&self) -> Html {
-        let text = [&self.origin.page, "#/lab/chat?real=", &self.room_link().write()].concat();
+        let text = [&self.origin.page, "#/lab/chat?real=", &self.link.write()].concat();
         html! { <CopyButton {text} label="Copy the link to this room" /> }
     }
 }

@@ -25,8 +25,10 @@ const CHANNEL: &str = "faultline chat 1";
 const HOST_LOCK: &str = "faultline chat host";
 /// The prefix of a room's key in the storage.
 const KEY_PREFIX: &str = "faultline.chat.room.";
-/// So many rooms are kept; the one with the oldest latest message is forgotten first.
+/// So many rooms are kept.
 const ROOMS_MOST: usize = 32;
+/// At that limit, a room that was silent for so long gives way to a new one: 30 days, in milliseconds.
+const SILENT_MS: f64 = 30.0 * 86_400_000.0;
 
 /// The messages between the tabs.
 #[derive(Debug, Serialize, Deserialize)]
@@ -257,30 +259,33 @@ impl RoomStorage for SharedStorage {
         self.0.as_ref()?.get_item(&[KEY_PREFIX, room].concat()).ok().flatten()
     }
 
-    fn save(&self, room: &RoomName, text: &str) -> bool {
-        let Some(storage) = &self.0 else { return false };
-        let key = [KEY_PREFIX, room].concat();
-        if !storage.get_item(&key).is_ok_and(|kept| kept.is_some()) {
-            evict_room(storage);
+    fn save(&self, room: &RoomName, text: &str) -> Result<(), &'static str> {
+        let no_storage = "this browser has no storage left for this site";
+        let storage = self.0.as_ref().ok_or(no_storage)?;
+        if self.load(room).is_none() && !make_space(storage) {
+            return Err(
+                "this browser keeps 32 rooms already, and each was used in the last 30 days",
+            );
         }
-        storage.set_item(&key, text).is_ok()
+        storage.set_item(&[KEY_PREFIX, room].concat(), text).map_err(|_| no_storage)
     }
 }
 
-/// Forgets a room where there are too many for another.
-fn evict_room(storage: &Storage) {
+/// Whether there is space for another room, if need be after the longest silent one is deleted.
+fn make_space(storage: &Storage) -> bool {
     let keys = 0..storage.length().unwrap_or(0);
     let keys = keys.filter_map(|nth| storage.key(nth).ok().flatten());
     let rooms: Vec<String> = keys.filter(|key| key.starts_with(KEY_PREFIX)).collect();
-    let latest = |room: &&String| {
-        let text = storage.get_item(room).ok().flatten();
-        text.and_then(|text| host::latest(&text))
-    };
-    if rooms.len() >= ROOMS_MOST
-        && let Some(oldest) = rooms.iter().min_by_key(latest)
-    {
-        let _ = storage.remove_item(oldest);
+    if rooms.len() < ROOMS_MOST {
+        return true;
     }
+    let dated = rooms.iter().filter_map(|room| {
+        let text = storage.get_item(room).ok()??;
+        Some((host::latest_ms(&text)?, room))
+    });
+    dated.min_by(|a, b| a.0.total_cmp(&b.0)).is_some_and(|(latest_ms, room)| {
+        js_sys::Date::now() - latest_ms >= SILENT_MS && storage.remove_item(room).is_ok()
+    })
 }
 
 fn close_reason(code: u16) -> CloseReason {

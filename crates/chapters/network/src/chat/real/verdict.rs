@@ -11,6 +11,7 @@ use yew::{Callback, MouseEvent};
 pub fn verdict(
     check_result: Option<&CheckResult>,
     record: &Record,
+    is_durable: bool,
     on_save: Callback<MouseEvent>,
 ) -> Tag {
     let section = tag!(section, class: "chat-verdict", "aria-labelledby": "chat-verdict-title")
@@ -21,7 +22,12 @@ pub fn verdict(
              the room has been quiet for three seconds, the model checks the recording against its properties.",
         ));
     };
-    let laws = report.laws.iter().map(|(law, verdict)| row(law, verdict, record));
+    // The model's storage survives a crash. Of another room, the journal shows only what it acknowledged.
+    let stored = if is_durable { "stored" } else { "acknowledged" };
+    let laws = report
+        .laws
+        .iter()
+        .map(|(law, verdict)| row(law.replace("stored", stored), verdict, record));
     let save = tag!(button, type: "button").clicked(on_save).text("Save the journal");
     let replay = replay.as_ref().map(|address| {
         tag!(p)
@@ -74,14 +80,14 @@ fn headline(report: &Report, record: &Record) -> Tag {
     tag!(p, class: tone).text(words)
 }
 
-fn row(law: &'static str, verdict: &Verdict, record: &Record) -> Tag {
+fn row(law: String, verdict: &Verdict, record: &Record) -> Tag {
     let (tone, sign, why) = match verdict {
         Verdict::Holds => ("tone-ok", "✓", "held at every line".to_owned()),
         Verdict::Open(why) => ("tone-soft", "○", (*why).to_owned()),
         Verdict::Broken(violation) => ("tone-lost", "✕", describe(violation, record)),
     };
     tag!(li)
-        .key(law)
+        .key(law.clone())
         .child(tag!(span, class: ["sign ", tone].concat(), "aria-hidden": "true").text(sign))
         .child(tag!(b).text(law))
         .child(tag!(span, class: "why").text(why))

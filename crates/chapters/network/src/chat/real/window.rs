@@ -1,22 +1,23 @@
 //! The chat window of one person on this page: a member with its own connection, and the view of its rooms.
 
+mod actions;
+
 use super::client::Client;
 use super::draw;
 use super::names;
+use super::probe;
 use super::record::{Activity, RecordedEvent};
 use super::storage;
 use super::transport::{Backend, Event as TransportEvent, OfflineReason, Transport};
-use super::user_action::{InvalidInput, UserAction};
-use crate::chat::bounds::{Name, RoomName, Text};
+use super::user_action::{Exit, InvalidInput, UserAction};
+use crate::chat::bounds::{Name, RoomName};
 use crate::chat::protocol::{Ask, Tell, close};
 use crate::chat::view::observed::{Observed, SLOTS};
 use crate::socket::address::PageOrigin;
 use crate::socket::{Backoff, CloseReason, ConnectionState, Reconnector};
 use gloo::timers::callback::Interval;
-use js_sys::JsString;
 use lab_kit::web::browser::now_ms;
 use lab_kit::web::web_lock::{self, Held};
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// The waits before a lost connection is opened again.
@@ -25,8 +26,6 @@ const BACKOFF: Backoff = Backoff { first_ms: 500, most_ms: 10_000 };
 const TICK_MS: u32 = 250;
 /// How often the page tries to lock its key. After a reload, the previous page may still hold the lock for a moment.
 const LOCK_ATTEMPTS: u32 = 5;
-/// So many older messages are requested at once.
-const PAGE_SIZE: u32 = 50;
 
 /// Properties of [`ChatWindow`].
 #[derive(Properties, PartialEq)]
@@ -47,6 +46,10 @@ pub struct WindowProps {
     pub on_room: Callback<RoomName>,
     /// Called when another member comes into the room, or the last other one leaves.
     pub on_company: Callback<bool>,
+    /// Called with what the server says of its rooms: whether they survive a crash.
+    pub on_durable: Callback<Option<bool>>,
+    /// Called when the user writes.
+    pub on_write: Callback<()>,
     /// Called when the member's view of its selected room changes.
     pub on_observed: Callback<(RoomName, Observed)>,
     /// Removes the window. The user's own window has none.
@@ -61,6 +64,8 @@ pub enum WindowMsg {
     Claimed(Option<Held>),
     /// An event of the connection with this number.
     Transport(u32, TransportEvent),
+    /// Whether the rooms behind the connection with this number survive a crash, if the server says so.
+    Durable(u32, Option<bool>),
     /// It is time to connect again.
     Reconnect,
     /// Some time has passed.
@@ -75,8 +80,10 @@ pub struct ChatWindow {
     pub reconnector: Reconnector<Transport>,
     /// Why there is no connection, while none is being opened.
     pub off: OfflineReason,
-    /// Whether there has been a connection since the window was created.
+    /// Whether the member has ever had a connection.
     pub was_up: bool,
+    /// Whether the server of the latest connection has said that its rooms survive a crash.
+    pub is_durable: bool,
     /// Where the page comes from.
     pub origin: PageOrigin,
     /// How the last connection ended.
@@ -85,8 +92,8 @@ pub struct ChatWindow {
     pub room: RoomName,
     /// The entry that is not valid.
     pub invalid: Option<InvalidInput>,
-    /// Where the user writes.
-    pub draft: NodeRef,
+    /// The action that waits for the user's confirmation.
+    pub exit: Option<Exit>,
     /// Whether the room was visible at the last check.
     is_seen: bool,
     /// Whether another member was in the room when the window was last drawn.
@@ -107,26 +114,24 @@ impl Component for ChatWindow {
     fn create(ctx: &Context<Self>) -> ChatWindow {
         let WindowProps { slot, backend, name, room, .. } = ctx.props();
         let restored = storage::load(*slot, backend).and_then(|text| storage::read(&text));
-        let client = restored.unwrap_or_else(|| Client::new(name.clone(), names::key()));
+        let (client, selected) =
+            restored.unwrap_or_else(|| (Client::new(name.clone(), names::key()), room.clone()));
         names::claim(&client.key, ctx.link().callback(WindowMsg::Claimed), LOCK_ATTEMPTS);
         // The page's room is that of the first window. The other people may have been in another room.
-        let own = client
-            .conversations
-            .first()
-            .filter(|_| *slot > 0)
-            .map(|conversation| conversation.room.clone());
-        let room = own.unwrap_or_else(|| room.clone());
+        let room = if *slot == 0 { room.clone() } else { selected };
+        let was_up = client.conversations.iter().any(|conversation| conversation.who.is_some());
         let link = ctx.link().clone();
         let mut window = ChatWindow {
             client,
             reconnector: Reconnector::new(BACKOFF),
             off: OfflineReason::Starting,
-            was_up: false,
+            was_up,
+            is_durable: false,
             origin: PageOrigin::here(),
             close_reason: None,
             room: room.clone(),
             invalid: None,
-            draft: NodeRef::default(),
+            exit: None,
             is_seen: true,
             has_company: false,
             observed: None,
@@ -162,10 +167,13 @@ impl Component for ChatWindow {
                 self._lock = lock;
                 self.connect(ctx);
             }
-            WindowMsg::Transport(attempt, _) if !self.reconnector.is_current(attempt) => {
+            WindowMsg::Transport(attempt, _) | WindowMsg::Durable(attempt, _)
+                if !self.reconnector.is_current(attempt) =>
+            {
                 return false;
             }
-            WindowMsg::Transport(_, event) => self.on_transport_event(ctx, event),
+            WindowMsg::Transport(attempt, event) => self.on_transport_event(ctx, attempt, event),
+            WindowMsg::Durable(_, is_durable) => self.set_durable(ctx, is_durable),
             WindowMsg::Reconnect => self.connect(ctx),
             WindowMsg::Tick => return self.tick(ctx),
         }
@@ -222,125 +230,6 @@ impl Component for ChatWindow {
 }
 
 impl ChatWindow {
-    fn on_action(&mut self, ctx: &Context<Self>, action: UserAction) {
-        let room = self.room.clone();
-        match action {
-            UserAction::Name(name) => self.rename(ctx, &name),
-            // Keyboards differ in whether a letter and its accent are one character.
-            UserAction::Join(name) => {
-                match RoomName::try_from(String::from(JsString::from(name.trim()).normalize("NFC")))
-                {
-                    Ok(room) => {
-                        self.invalid = None;
-                        let request = self.enter(room);
-                        self.send_requests(ctx, request);
-                        ctx.props().on_room.emit(self.room.clone());
-                    }
-                    Err(why) => self.invalid = Some(InvalidInput::Room(why.to_string())),
-                }
-            }
-            UserAction::Select(room) => {
-                self.enter(room);
-                ctx.props().on_room.emit(self.room.clone());
-            }
-            UserAction::Leave => {
-                let request = self.client.leave(&room);
-                self.send_requests(ctx, [request]);
-                if let Some(conversation) = self.client.conversations.first() {
-                    self.room = conversation.room.clone();
-                    ctx.props().on_room.emit(self.room.clone());
-                }
-            }
-            UserAction::Type => {
-                let request = self
-                    .client
-                    .conversation_mut(&room)
-                    .and_then(|conversation| conversation.typing_report(now_ms()));
-                self.send_requests(ctx, request);
-            }
-            UserAction::Send => self.send_draft(ctx),
-            UserAction::Resend(mine) => {
-                let failed = self.take_failed(mine);
-                let request = failed.and_then(|text| self.client.send(&room, text));
-                self.save(ctx);
-                self.send_requests(ctx, request);
-            }
-            UserAction::Discard(mine) => drop(self.take_failed(mine)),
-            UserAction::Older => {
-                let request = self
-                    .client
-                    .conversation(&room)
-                    .map(|conversation| conversation.request_older(PAGE_SIZE));
-                self.send_requests(ctx, request);
-            }
-            UserAction::Remove => {
-                self.is_removed = true;
-                ctx.props().on_remove.iter().for_each(|remove| remove.emit(()));
-            }
-            UserAction::Disconnect => {
-                self.reconnector.give_up();
-                self.go_offline(ctx, OfflineReason::ByUser);
-            }
-            UserAction::Connect => self.connect(ctx),
-            UserAction::NewIdentity => self.become_another(ctx),
-        }
-        self.is_dirty = true;
-    }
-
-    /// Stays in the same rooms with a key of its own.
-    fn become_another(&mut self, ctx: &Context<Self>) {
-        self.client = storage::as_another(&self.client, names::key(), clock_ms());
-        self.save(ctx);
-        names::claim(&self.client.key, ctx.link().callback(WindowMsg::Claimed), 1);
-    }
-
-    /// Looks at a room, and joins it where the member is not in it.
-    fn enter(&mut self, room: RoomName) -> Option<Ask> {
-        let request = self.client.join(room.clone(), clock_ms());
-        if let Some(conversation) = self.client.conversation_mut(&room) {
-            conversation.mark_unread();
-        }
-        self.room = room;
-        request
-    }
-
-    fn rename(&mut self, ctx: &Context<Self>, name: &str) {
-        match Name::try_from(name.trim()) {
-            Ok(name) if name == self.client.name => self.invalid = None,
-            Ok(name) => {
-                self.invalid = None;
-                let requests = self.client.rename(name);
-                self.send_requests(ctx, requests);
-            }
-            Err(why) => self.invalid = Some(InvalidInput::Name(why.to_string())),
-        }
-    }
-
-    fn send_draft(&mut self, ctx: &Context<Self>) {
-        let Some(field) = self.draft.cast::<HtmlTextAreaElement>() else { return };
-        let written = field.value();
-        if written.trim().is_empty() {
-            return;
-        }
-        match Text::try_from(written.trim()) {
-            Ok(text) => {
-                self.invalid = None;
-                field.set_value("");
-                let request = self.client.send(&self.room.clone(), text);
-                // A message is kept before it is sent, so that it is sent again after a reload.
-                self.save(ctx);
-                self.send_requests(ctx, request);
-            }
-            Err(why) => self.invalid = Some(InvalidInput::Text(why.to_string())),
-        }
-    }
-
-    fn take_failed(&mut self, mine: u64) -> Option<Text> {
-        let conversation = self.client.conversation_mut(&self.room)?;
-        let nth = conversation.failed.iter().position(|failed| failed.mine == mine)?;
-        Some(conversation.failed.remove(nth).text)
-    }
-
     fn connect(&mut self, ctx: &Context<Self>) {
         self.close_reason = None;
         let (link, backend) = (ctx.link().clone(), &ctx.props().backend);
@@ -355,11 +244,18 @@ impl ChatWindow {
         }
     }
 
-    fn on_transport_event(&mut self, ctx: &Context<Self>, event: TransportEvent) {
+    fn on_transport_event(&mut self, ctx: &Context<Self>, attempt: u32, event: TransportEvent) {
         match event {
             TransportEvent::Open => {
                 self.reconnector.opened(now_ms());
                 self.was_up = true;
+                // The server may have been restarted with other settings.
+                self.set_durable(ctx, None);
+                if let Backend::Server(address) = ctx.props().backend.clone() {
+                    ctx.link().send_future(async move {
+                        WindowMsg::Durable(attempt, probe::is_durable(&address).await)
+                    });
+                }
                 let requests = self.client.connected();
                 self.send_requests(ctx, requests);
             }
@@ -381,11 +277,21 @@ impl ChatWindow {
         }
     }
 
+    fn set_durable(&mut self, ctx: &Context<Self>, is_durable: Option<bool>) {
+        self.is_durable = is_durable == Some(true);
+        ctx.props().on_durable.emit(is_durable);
+    }
+
     fn on_message(&mut self, ctx: &Context<Self>, message: Tell) {
         self.record(ctx, Activity::Received(message.clone()));
+        // After a reload, an acknowledged message must not be shown as pending.
+        let is_urgent = matches!(message, Tell::Stored { .. } | Tell::Welcome(_));
         let requests = self.client.receive(message, now_ms());
-        self.send_requests(ctx, requests);
         self.is_dirty = true;
+        if is_urgent {
+            self.save(ctx);
+        }
+        self.send_requests(ctx, requests);
     }
 
     /// The connection is lost, and will be opened again.
@@ -456,13 +362,8 @@ impl ChatWindow {
 
     /// Saves what a reload needs.
     fn save(&self, ctx: &Context<Self>) {
-        if let Some(text) = storage::write(&self.client) {
+        if let Some(text) = storage::write(&self.client, &self.room) {
             storage::save(ctx.props().slot, &ctx.props().backend, &text);
         }
     }
-}
-
-/// Milliseconds since 1970.
-fn clock_ms() -> f64 {
-    js_sys::Date::now()
 }

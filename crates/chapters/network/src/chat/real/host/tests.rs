@@ -15,11 +15,12 @@ impl RoomStorage for MemoryStorage {
         self.kept.borrow().get(room).cloned()
     }
 
-    fn save(&self, room: &RoomName, text: &str) -> bool {
-        if !self.is_full.get() {
-            self.kept.borrow_mut().insert(room.clone(), text.to_owned());
+    fn save(&self, room: &RoomName, text: &str) -> Result<(), &'static str> {
+        if self.is_full.get() {
+            return Err("this browser has no storage left for this site");
         }
-        !self.is_full.get()
+        self.kept.borrow_mut().insert(room.clone(), text.to_owned());
+        Ok(())
     }
 }
 

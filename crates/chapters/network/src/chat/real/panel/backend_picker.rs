@@ -1,26 +1,36 @@
 //! Where a user chooses who keeps the rooms.
 
-use super::{Choice, Panel, PanelMsg};
-use crate::chat::real::room_link::RoomLink;
-use crate::socket::passage;
+use super::{Choice, Panel, PanelMsg, Site};
+use crate::chat::real::room_link::Place;
+use crate::socket::{address, passage};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
 impl Panel {
+    /// The choices of who keeps the rooms.
+    fn choices(&self) -> Vec<(Choice, String)> {
+        let beside = ["the server at ", address::server(&self.origin.beside)].concat();
+        let beside = (self.site == Site::Companion).then_some((Choice::SameOrigin, beside));
+        let tabs = (Choice::Tabs, "the tabs of this browser".to_owned());
+        let elsewhere = (Choice::Elsewhere, "another server".to_owned());
+        beside.into_iter().chain([tabs, elsewhere]).collect()
+    }
+
     /// Who keeps the rooms, and what the user has to do first if that is a companion elsewhere.
     pub(super) fn backend_picker(&self, ctx: &Context<Self>) -> Tag {
         let link = ctx.link();
-        let choices = self.choices(&ctx.props().context);
+        let choices = self.choices();
         let option = |(choice, label): &(Choice, String)| {
             tag!(option, selected: Some(*choice) == self.choice)
                 .key(label.clone())
                 .text(label.clone())
         };
-        let choose = link.callback(|event: Event| {
+        let offered: Vec<Choice> = choices.iter().map(|(choice, _)| *choice).collect();
+        let choose = link.batch_callback(move |event: Event| {
             let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-            PanelMsg::Choose(usize::try_from(index).unwrap_or(0))
+            offered.get(usize::try_from(index).ok()?).copied().map(PanelMsg::Choose)
         });
         let select = tag!(select).changed(choose).children(choices.iter().map(option));
         let picker = tag!(label, class: "socket-entry")
@@ -28,16 +38,24 @@ impl Panel {
             .child(select);
         let is_elsewhere = self.choice == Some(Choice::Elsewhere);
         let is_asked = is_elsewhere && self.backend.is_none();
-        let linked =
-            RoomLink::read(&ctx.props().context.wanted).ok().and_then(|wanted| wanted.server);
+        let is_linked =
+            matches!(&self.link.place, Place::Server(linked) if *linked == self.address);
         let note = match self.choice {
+            Some(Choice::Tabs) if self.site == Site::Companion => Some(
+                "These messages stay in this browser. The server has rooms of its own, even under \
+                 the same names. Choose the server to meet the people there.",
+            ),
             Some(Choice::Tabs) => Some(
                 "No server is needed: one tab keeps the rooms for all. When that tab is closed, \
                  another takes over. Messages stay in this browser.",
             ),
-            _ if is_asked && linked.as_ref() == Some(&self.address) => Some(
+            _ if is_asked && is_linked => Some(
                 "The link names this server. Connect only if you trust the people who run it: \
                  they can read every message there.",
+            ),
+            _ if self.is_durable == Some(false) => Some(
+                "This server can lose acknowledged messages in a crash, as when it keeps its rooms \
+                 in memory.",
             ),
             _ => None,
         };
