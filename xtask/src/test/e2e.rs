@@ -49,6 +49,7 @@ const MAIN_PATHS: [&[&str]; 3] = [
         "on_call",
         "chat_model",
         "chat_real",
+        "chat_reload",
         "cdn",
         "cdn_real",
     ],
