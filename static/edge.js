@@ -4,6 +4,9 @@
 // keeps what they say is to be kept, and fetches.
 //
 // Below its folder, `site/` is what the site has, and `demo/` an origin that lives in this worker.
+//
+// The head of a response stays text until a tab gets it. A `Response` would drop its `Set-Cookie`, and the browser's
+// store would apply rules of its own to `Vary`.
 "use strict";
 
 // The build puts the program's digest into its name, so that another program is another worker.
@@ -22,9 +25,6 @@ const KEPT_MAX = 200;
 
 /** @type {Promise<Ask> | undefined} */
 let starting;
-// What is on its way into the store, by address: whoever asks for it next finds it there.
-/** @type {Map<string, Promise<void>>} */
-const storing = new Map();
 // What the origin is being asked for, by address: whoever misses the same meanwhile waits for that.
 /** @type {Map<string, Promise<void>>} */
 const fetching = new Map();
@@ -55,7 +55,7 @@ addEventListener("message", (event) => {
 addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method === "GET" && ["demo/", "site/"].some((origin) => request.url.startsWith(folder + origin))) {
-    event.respondWith(serve(request, meanwhile(event)));
+    event.respondWith(serve(request, meanwhile(event)).then(respond));
   }
 });
 
@@ -66,13 +66,15 @@ const meanwhile = (event) => (more) => event.waitUntil(more);
 /** @param {Request} request @param {Later} later */
 async function tell(request, later) {
   const began = performance.now();
-  const response = await serve(request, later);
-  const contents = text(await response.arrayBuffer());
+  const { head, body, isKept } = await serve(request, later);
+  const contents = await new Response(body).text().catch(() => undefined);
   const ms = performance.now() - began;
-  const { status, headers } = response;
-  const isPicture = headers.get("content-type")?.startsWith("image/svg");
+  const [status, rest] = split(head, "\n");
+  const fields = headersOf(rest);
+  const isPicture = new Headers(fields).get("content-type")?.startsWith("image/svg");
   const said = request.url.startsWith(`${folder}demo/`) ? contents : undefined;
-  return { status, fields: [...headers], ms, said, picture: isPicture ? contents : undefined };
+  const picture = isPicture ? contents : undefined;
+  return { status: Number(status), fields, ms, said, picture, isKept, isCut: contents === undefined };
 }
 
 // Publishes a new version at the demo origin. The store is not told.
@@ -87,75 +89,96 @@ async function publish(path) {
 }
 
 // Answers from the store, from the origin, or from the store because the origin does not answer.
-/** @param {Request} request @param {Later} later @returns {Promise<Response>} */
-async function serve(request, later, hasWaited = false) {
+// `waited` is what the store had before this request waited for another one.
+/** @param {Request} request @param {Later} later @returns {Promise<Answer>} */
+async function serve(request, later, waited = "") {
   const ask = await program();
-  const store = await caches.open(STORE);
-  await storing.get(request.url);
-  const stored = await store.match(request);
-  const asked = Date.now();
-  const [verdict, ...rest] = parts(ask(`plan ${asked}`, head(request), held(stored)), 2);
+  const found = await lookUp(ask, request);
+  const { stored } = found;
+  const [verdict, client] = parts(ask(`plan ${Date.now()} ${waited}`, head(request), stored?.head ?? ""), 2);
+  const other = fetching.get(addressOf(request));
   if (stored && verdict.startsWith("hit")) {
-    if (verdict === "hit meanwhile" && !fetching.has(request.url)) {
-      later(renew(ask, store, request, stored.clone(), later));
+    const { body } = stored.response.clone();
+    if (verdict === "hit meanwhile" && !other) {
+      later(renew(ask, request, found));
     }
-    return respond(rest[0], stored.body);
+    return { head: client, body, isKept: true };
   }
   // Once: what was not kept, or not for this reader, is no reason to queue.
-  if (fetching.has(request.url) && !hasWaited) {
-    await fetching.get(request.url);
-    return serve(request, later, true);
+  if (other && !waited) {
+    await other;
+    return serve(request, later, stored ? "stale" : found.miss);
   }
-  return renew(ask, store, request, stored, later);
+  return renew(ask, request, found);
 }
+
+// The stored response that fits a request, among the variants of its address.
+/** @param {Ask} ask @param {Request} request @returns {Promise<Found>} */
+async function lookUp(ask, request) {
+  const store = await caches.open(STORE);
+  const address = addressOf(request);
+  const variants = (await store.matchAll(address, { ignoreSearch: true }))
+    .filter((response) => note(response, "address") === address)
+    .map((response) => ({ key: note(response, "key"), head: note(response, "head"), response }));
+  const stored = variants.findLast(({ key, head }) => key === keyOf(ask, request, head));
+  return { store, stored, miss: variants.length > 0 ? "vary-miss" : "uri-miss" };
+}
+
+// Where the response with this head is stored for a request.
+/** @param {Ask} ask @param {Request} request @param {string} kept */
+function keyOf(ask, request, kept) {
+  const variant = text(ask("variant", head(request), kept));
+  return addressOf(request) + (variant && `?${encodeURIComponent(variant)}`);
+}
+
+/** @param {Request} request */
+const addressOf = (request) => split(request.url, "#")[0];
+/** @param {Response} response @param {string} name */
+const note = (response, name) => decodeURIComponent(response.headers.get(`x-edge-${name}`) ?? "");
 
 // Renews what is stored, while others who want it wait.
 /** @type {Renew} */
-function renew(ask, store, request, stored, later) {
-  const { url } = request;
-  const answer = settle(ask, store, request, stored, later);
-  const isOver = () => void fetching.delete(url);
-  fetching.set(url, answer.then(isOver, isOver));
+function renew(ask, request, found) {
+  const address = addressOf(request);
+  const answer = settle(ask, request, found);
+  const isOver = () => void fetching.delete(address);
+  fetching.set(address, answer.then(isOver, isOver));
   return answer;
 }
 
 // Asks the origin, on the conditions that what is stored allows.
 /** @type {Renew} */
-async function settle(ask, store, request, stored, later) {
+async function settle(ask, request, { store, stored, miss }) {
   const asked = Date.now();
-  const [, conditions = ""] = split(text(ask(`plan ${asked}`, head(request), held(stored))), "\n");
+  const held = stored?.head ?? "";
+  const [, conditions] = split(text(ask(`plan ${asked}`, head(request), held)), "\n");
   const came = (await caches.has(OFFLINE))
     ? undefined
     : await forward(ask, request, conditions).catch(() => undefined);
-  const answer = ask(
-    `settle ${asked} ${Date.now()}`,
-    head(request),
-    held(stored),
-    came ? `${came.status}\n${lines(came.headers)}` : "unreachable",
-  );
+  const answer = ask(`settle ${asked} ${Date.now()} ${miss}`, head(request), held, came?.head ?? "unreachable");
   const [what, client, toKeep] = parts(answer, 3);
-  const source = what.startsWith("stored") ? stored : what.startsWith("came") ? came : undefined;
-  const body = source?.body ?? null;
-  if (!what.endsWith("keep")) {
-    return respond(client, body);
+  const [source, change] = what.split(" ");
+  const body = (source === "stored" ? stored?.response.body : came?.body) ?? null;
+  if (stored && change === "drop") {
+    await store.delete(stored.key);
+  }
+  if (change !== "keep") {
+    return { head: client, body, isKept: source === "stored" && !change };
   }
   const [mine, theirs] = body ? body.tee() : [null, null];
-  const { url } = request;
+  const notes = { address: addressOf(request), key: keyOf(ask, request, toKeep), head: toKeep };
   // What breaks off on its way, or finds no room, is not kept.
-  const kept = keep(store, request, toKeep, theirs)
-    .catch(() => undefined)
-    .finally(() => storing.delete(url));
-  storing.set(url, kept);
-  later(kept);
-  return respond(client, mine);
+  const isKept = await keep(store, notes, theirs).catch(() => false);
+  // `Cache-Status` is the last line.
+  return { head: isKept && source === "came" ? `${client}; stored` : client, body: mine, isKept };
 }
 
-/** @param {Ask} ask @param {Request} request @param {string} conditions */
+/** @param {Ask} ask @param {Request} request @param {string} conditions @returns {Promise<Came>} */
 async function forward(ask, request, conditions) {
-  const path = request.url.slice(folder.length);
+  const path = addressOf(request).slice(folder.length);
   const headers = new Headers(request.headers);
-  for (const line of conditions.split("\n").filter(Boolean)) {
-    headers.set(...split(line, ": "));
+  for (const [name, value] of headersOf(conditions)) {
+    headers.set(name, value);
   }
   if (path.startsWith("demo/")) {
     return fromDemo(ask, path.slice("demo".length), headers);
@@ -165,7 +188,11 @@ async function forward(ask, request, conditions) {
   const address = site.href + path.replace(/^site\//, "");
   // Past the browser's own cache, or that would answer for the origin.
   const came = await fetch(address, { headers, cache: "no-store", mode: "same-origin" });
-  return named.test(path) || isPassing(came) ? came : asked(came);
+  const fields = new Headers(came.headers);
+  if (!named.test(path) && !isPassing(came)) {
+    fields.set("cache-control", "max-age=0, stale-if-error=604800");
+  }
+  return { head: `${came.status}\n${lines(fields)}`, body: came.body };
 }
 
 // A file whose name holds its digest never changes. Whatever else the site has is asked for again each
@@ -180,64 +207,43 @@ function isPassing({ headers }) {
   return isStream || /no-store/i.test(headers.get("cache-control") ?? "");
 }
 
-/** @param {Response} came */
-function asked(came) {
-  const headers = new Headers(came.headers);
-  headers.set("cache-control", "max-age=0, stale-if-error=604800");
-  const { status } = came;
-  return new Response(bodyless(status) ? null : came.body, { status, headers });
-}
-
-/** @param {Ask} ask @param {string} path @param {Headers} headers */
+/** @param {Ask} ask @param {string} path @param {Headers} headers @returns {Promise<Came>} */
 async function fromDemo(ask, path, headers) {
   const answer = ask(`origin ${Date.now()}`, `GET ${path}\n${lines(headers)}`);
   const end = blankLine(answer);
   const [first, fields] = split(text(answer.subarray(0, end)), "\n");
-  const [status, delay] = first.split(" ");
-  if (delay === "cut") {
-    throw new TypeError("the origin hung up");
-  }
+  const [status, delay, cut] = first.split(" ");
   await new Promise((resolve) => setTimeout(resolve, Number(delay)));
-  return respond(`${status}\n${fields}`, answer.slice(end + 2));
+  const body = cut
+    ? new ReadableStream({ pull: (stream) => stream.error(new TypeError("the origin hung up")) })
+    : new Response(answer.slice(end + 2)).body;
+  return { head: `${status}\n${fields}`, body };
 }
 
-/** @param {Cache} store @param {Request} request @param {string} kept @param {ReadableStream | null} body */
-async function keep(store, request, kept, body) {
-  const [first, fields] = split(kept, "\n");
-  const [, , status] = first.split(" ");
-  // The line that the rules want to see again goes with the response.
-  const headers = new Headers(headersOf(fields));
-  headers.set("x-edge-kept", first);
-  await store.put(request, new Response(bodyless(status) ? null : body, { headers }));
+// Stores a body with the notes by which it is found, and says whether the edge has it afterwards.
+/** @param {Cache} store @param {Record<string, string>} notes @param {ReadableStream | null} body */
+async function keep(store, notes, body) {
+  const headers = new Headers();
+  for (const [name, value] of Object.entries(notes)) {
+    headers.set(`x-edge-${name}`, encodeURIComponent(value));
+  }
+  await store.put(notes.key, new Response(body, { headers }));
   const all = await store.keys();
   await Promise.all(all.slice(0, -KEPT_MAX).map((old) => store.delete(old)));
+  // A purge deletes the store that was opened for this request, and takes the response with it.
+  return Boolean(await caches.match(notes.key, { cacheName: STORE }));
 }
 
-/** @param {number | string} status */
-const bodyless = (status) => [204, 205, 304].includes(Number(status));
-
-/** @param {string} head @param {BodyInit | null} body */
-function respond(head, body) {
+/** @param {Came} answer */
+function respond({ head, body }) {
   const [status, fields] = split(head, "\n");
-  const headers = headersOf(fields);
-  return new Response(bodyless(status) ? null : body, { status: Number(status), headers });
-}
-
-// A stored response as the rules read it.
-/** @param {Response | undefined} stored */
-function held(stored) {
-  if (!stored) {
-    return "";
-  }
-  const headers = new Headers(stored.headers);
-  const first = headers.get("x-edge-kept");
-  headers.delete("x-edge-kept");
-  return `${first}\n${lines(headers)}`;
+  const isBodyless = [204, 205, 304].includes(Number(status));
+  return new Response(isBodyless ? null : body, { status: Number(status), headers: headersOf(fields) });
 }
 
 /** @param {Request} request */
 const head = (request) =>
-  `${request.method} /${request.url.slice(folder.length)}\n${lines(request.headers)}`;
+  `${request.method} /${addressOf(request).slice(folder.length)}\n${lines(request.headers)}`;
 // The body comes unpacked and in one piece, whatever its fields said of the way here.
 const ofTheWay = ["content-encoding", "content-length"];
 /** @param {Headers} headers */

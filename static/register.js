@@ -14,10 +14,9 @@
   const container = workers;
   const script = new URL("coi.js", document.baseURI);
 
-  // The worker, once the newest one has installed or failed to.
-  async function worker() {
-    const found = await container.getRegistration(script);
-    const registration = found?.active?.scriptURL === script.href ? found : await container.register(script);
+  // A registration's worker, once the newest one has installed or failed to.
+  /** @param {ServiceWorkerRegistration} registration */
+  async function active(registration) {
     for (let next; (next = registration.installing ?? registration.waiting); ) {
       await new Promise((resolve) => next.addEventListener("statechange", resolve, { once: true }));
     }
@@ -25,6 +24,11 @@
       throw new Error("the service worker did not start");
     }
     return registration.active;
+  }
+
+  async function worker() {
+    const found = await container.getRegistration(script);
+    return active(found?.active?.scriptURL === script.href ? found : await container.register(script));
   }
 
   /** @param {Order} order @returns {Promise<Kept>} */
@@ -77,11 +81,19 @@
     keepVisit();
   });
 
+  // A browser loads a service worker's script only from the host, never from a store. So the CDN lab's edge
+  // (static/edge.js) must be installed while there is a connection.
+  async function keepEdge() {
+    const edge = await container.register(new URL("edge.js", script), { scope: new URL("cached/", script).href });
+    await edge.update().catch(() => {});
+    await active(edge);
+  }
+
   // For src/shell/offline.rs.
   globalThis.faultlineOffline = {
     async hasAll() {
       const { kept, total } = await ask({ group: "all", most: 0 });
-      return kept === total;
+      return kept === total && keepEdge().then(() => true, () => false);
     },
     async keepAll(tell) {
       navigator.storage?.persist?.().catch(() => {});
@@ -91,6 +103,7 @@
         ({ kept, total } = await ask({ group: "all", most: 12 }));
         tell(kept, total);
       }
+      await keepEdge();
     },
   };
 })();

@@ -19,13 +19,12 @@ type Rules = {
 };
 // What is still to be done once there is an answer.
 type Later = (more: Promise<unknown>) => void;
-type Renew = (
-  ask: Ask,
-  store: Cache,
-  request: Request,
-  stored: Response | undefined,
-  later: Later,
-) => Promise<Response>;
+// A response with its head as text: from an origin, and for a client.
+type Came = { head: string; body: ReadableStream | null };
+type Answer = Came & { isKept: boolean };
+// What the store has for a request, and which kind of miss it is otherwise.
+type Found = { store: Cache; stored?: { key: string; head: string; response: Response }; miss: string };
+type Renew = (ask: Ask, request: Request, found: Found) => Promise<Answer>;
 
 // static/coi.js: the files of a release with their digests, and the places of those that each group needs.
 type Release = {

@@ -108,6 +108,7 @@ test("before a person's own origin there are no switches, and its URLs can be pa
   });
   await openPanel(page);
   await panel(page).getByText("in front of https://example.org").waitFor();
+  assert.doesNotMatch(await panel(page).locator(".real-figure").innerText(), /demo origin/);
   await purge(page);
   assert.equal(await button(page, "Publish a new version").count(), 0);
   assert.equal(await panel(page).getByLabel("Cache-Control").count(), 0);
@@ -140,5 +141,9 @@ test("the panel shows the header that decided, and why the origin gave no respon
   await shows("CDN-Cache-Control: max-age=600", "The edge may serve a copy for 600 s.", "The edge follows CDN-Cache-Control instead.");
   fetched = { status: 502, text: "the origin’s certificate has expired\n", fields: [["cache-status", "edge; fwd=uri-miss; detail=no-answer"]] };
   await shows("because the origin’s certificate has expired.");
+  assert.equal(await panel(page).locator(".cdn-answers small").first().innerText(), "");
+  // The head was sent before the body turned out to be too large.
+  fetched = { is_kept: false, fields: [["cache-control", "max-age=600"], ["cache-status", "edge; fwd=uri-miss; stored"]] };
+  await shows("The response is not kept.", "and stored nothing", "The lab’s rules predict a miss");
   await close();
 });

@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 
+import { ask, openCaches } from "./support/caches.mjs";
 import { WITH_WORKER, launch, open, started } from "./support/chromium.mjs";
 import { fromMenu } from "./support/front_page.mjs";
 import { SLUG, slugs } from "./support/lab.mjs";
@@ -97,7 +98,7 @@ test("one button keeps all labs and their search, or says why it cannot", async 
   await close();
 });
 
-test("the page for teachers keeps all labs, and then shows its frame offline", async () => {
+test("the page for teachers keeps all labs, and then its frame and the CDN’s edge work offline", async () => {
   const host = await serveFolder(process.env.FAULTLINE_SITE, "/some/sub/path/");
   const { page, close } = await open(browser, { ...WITH_WORKER, reducedMotion: "reduce" });
   await visit(page, host.url);
@@ -108,6 +109,10 @@ test("the page for teachers keeps all labs, and then shows its frame offline", a
   await host.close();
   await page.reload();
   await page.frameLocator("iframe").locator(".fit svg").first().waitFor();
+  // The CDN's edge is a service worker of its own, which this browser has never used.
+  await openCaches(page, host.url, ".cdn-edge");
+  assert.match(await ask(page, ".cdn-edge"), /○ miss/);
+  assert.match(await ask(page, ".cdn-edge"), /✓ hit/);
   await close();
 });
 

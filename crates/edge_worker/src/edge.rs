@@ -4,18 +4,20 @@
 //!
 //! | question | answer |
 //! | --- | --- |
-//! | `plan NOW`, the request, what is stored | `hit` or `hit meanwhile` and the client's head, or `forward` with the conditions for the origin |
-//! | `settle ASKED ANSWERED`, the request, what is stored, what came | `stored`, `came` or `nothing`, with `keep` where it is to be kept; the client's head; the head to keep |
-//! | `origin NOW`, the request | the demo origin's `STATUS DELAY` or `cut`, with its fields and its contents |
+//! | `variant`, the request, what is stored | the request's values of the headers that `Vary` names |
+//! | `plan NOW WAITED`, the request, what is stored | `hit` or `hit meanwhile` and the client's head, or `forward` with the conditions for the origin |
+//! | `settle ASKED ANSWERED MISS`, the request, what is stored, what came | `stored`, `came` or `nothing`, with `keep` where it is to be kept or `drop` where what is stored must go; the client's head; the head to keep |
+//! | `origin NOW`, the request | the demo origin's `STATUS DELAY`, with `cut` where it hangs up; its fields and its contents |
 //!
 //! What is stored begins with `ASKED ANSWERED STATUS`, or is empty; what came begins with its status, or
-//! is `unreachable`. Instants are milliseconds since 1970.
+//! is `unreachable`. Instants are milliseconds since 1970. `MISS` is `uri-miss` or `vary-miss`. `WAITED` is one of
+//! these or `stale` for a request that has waited for another one, and else empty.
 
 use crate::demo_origin::{self, DemoOrigin};
 use crate::head::{Head, write};
 use crate::policy::{
     CachePolicy, CacheStatus, Exchange, Fault, Forwarded, Request, RequestDirectives, Response,
-    Reuse, Rules, keep, passing, validation, withheld,
+    Reuse, Rules, keep, passing, validation, vary, withheld,
 };
 
 /// The cache's name in `Cache-Status`.
@@ -28,15 +30,27 @@ pub fn answer(question: &str, origin: &mut Option<DemoOrigin>) -> Vec<u8> {
     let (what, request, stored, came) = (head(), head(), head(), head());
     let stored = Stored::read(stored, &request);
     match what.word(0) {
-        "plan" => plan(&request, stored.as_ref(), what.number(1)).into_bytes(),
+        "variant" => stored
+            .map(|stored| vary::variant(&request.fields, &vary::names(&stored.fields)))
+            .unwrap_or_default(),
+        "plan" => plan(&request, stored.as_ref(), what.number(1), why(what.word(2))).into_bytes(),
         "settle" => {
             let (asked_ms, answered_ms) = (what.number(1), what.number(2));
             let exchange = Exchange { asked_ms, answered_ms, calendar_ms: answered_ms };
-            settle(&request, stored, came, exchange).into_bytes()
+            let forwarded =
+                if stored.is_some() { Some(Forwarded::Stale) } else { why(what.word(3)) };
+            settle(&request, stored, came, exchange, forwarded).into_bytes()
         }
         "origin" => from_origin(&request, what.number(1), origin),
         _ => Vec::new(),
     }
+}
+
+/// Why a request could not be answered from the store, by its word.
+fn why(word: &str) -> Option<Forwarded> {
+    [Forwarded::UriMiss, Forwarded::VaryMiss, Forwarded::Stale]
+        .into_iter()
+        .find(|why| why.word() == word)
 }
 
 /// A stored response, and what it may be used for.
@@ -80,16 +94,19 @@ impl Stored {
         self.fields.iter().filter(is_kept).cloned().collect()
     }
 
-    /// The head for the client, with its age.
+    /// The head for the client, with its age. Only the client for which a response came gets its cookie.
     fn head(&self, told: CacheStatus, now_ms: i64) -> String {
-        let mut fields = self.kept();
-        fields.retain(|(name, _)| name != "age");
-        fields.push(("age".to_owned(), self.cache_policy.age_s(now_ms).to_string()));
-        head(
-            self.status,
-            fields,
-            CacheStatus { left_s: Some(self.cache_policy.left_s(now_ms)), ..told },
-        )
+        let mut fields = self.fields.clone();
+        fields.retain(|(name, _)| {
+            name != "age" && !passing::is_for_one_connection(name, &self.fields)
+        });
+        let is_new = told.forwarded.is_some() && told.status.is_none() && told.detail.is_none();
+        // `Age` implies that the origin did not make the response for this request (RFC 9111 §5.1).
+        if !is_new || self.fields.iter().any(|(name, _)| name == "age") {
+            fields.push(("age".to_owned(), self.cache_policy.age_s(now_ms).to_string()));
+        }
+        let left_s = (!is_new).then(|| self.cache_policy.left_s(now_ms));
+        head(self.status, fields, CacheStatus { left_s, ..told })
     }
 }
 
@@ -101,16 +118,18 @@ fn head(status: u16, mut fields: Vec<(String, String)>, told: CacheStatus) -> St
     text
 }
 
-fn plan(request: &Head, stored: Option<&Stored>, now_ms: i64) -> String {
+fn plan(request: &Head, stored: Option<&Stored>, now_ms: i64, waited: Option<Forwarded>) -> String {
     let Some(stored) = stored else { return "forward\n".to_owned() };
-    let how = match stored.cache_policy.reuse(&RequestDirectives::of(&request.fields), now_ms) {
+    // As at the companion's edge, a client cannot bypass the cache.
+    let (how, detail) = match stored.cache_policy.reuse(&RequestDirectives::default(), now_ms) {
         Reuse::Validate if !validation::can_confirm(stored.status) => {
             return "forward\n".to_owned();
         }
         Reuse::Validate => {
             let mut text = "forward\n".to_owned();
+            let rules = Rules::default();
             let conditions = validation::conditions_for(
-                &Rules::default(),
+                &rules,
                 &request.fields,
                 &stored.fields,
                 &stored.cache_policy,
@@ -121,23 +140,28 @@ fn plan(request: &Head, stored: Option<&Stored>, now_ms: i64) -> String {
             write(&mut text, &conditions);
             return text;
         }
-        Reuse::Fresh | Reuse::Stale => "hit",
-        Reuse::Revalidating => "hit meanwhile",
+        Reuse::Fresh | Reuse::Stale => ("hit", None),
+        Reuse::Revalidating => ("hit meanwhile", Some("stale-while-revalidate")),
     };
-    format!("{how}\n\n{}", stored.head(CacheStatus::default(), now_ms))
+    let told = match waited {
+        Some(_) => CacheStatus { forwarded: waited, is_collapsed: true, ..CacheStatus::default() },
+        None => CacheStatus { detail, ..CacheStatus::default() },
+    };
+    format!("{how}\n\n{}", stored.head(told, now_ms))
 }
 
-fn settle(request: &Head, stored: Option<Stored>, came: Head, exchange: Exchange) -> String {
+fn settle(
+    request: &Head,
+    stored: Option<Stored>,
+    came: Head,
+    exchange: Exchange,
+    forwarded: Option<Forwarded>,
+) -> String {
     let now_ms = exchange.answered_ms;
-    let forwarded = Some(match &stored {
-        None => Forwarded::UriMiss,
-        Some(stored) if stored.cache_policy.is_fresh(now_ms) => Forwarded::Request,
-        Some(_) => Forwarded::Stale,
-    });
     let status = came.word(0).parse::<u16>().ok();
     let fault = match status {
-        None => Some((Fault::Disconnected, "unreachable")),
-        Some(500 | 502 | 503 | 504) => Some((Fault::Error, "error")),
+        None => Some((Fault::Disconnected, "origin-failed")),
+        Some(500 | 502 | 503 | 504) => Some((Fault::Error, "stale-if-error")),
         Some(_) => None,
     };
     if let (Some((fault, detail)), Some(stored)) = (fault, &stored)
@@ -161,12 +185,14 @@ fn settle(request: &Head, stored: Option<Stored>, came: Head, exchange: Exchange
         }
         _ => match Stored::keep(request, status, came.fields.clone(), exchange) {
             Ok(fresh) => {
-                let told = CacheStatus { forwarded, is_stored: true, ..CacheStatus::default() };
+                let told = CacheStatus { forwarded, ..CacheStatus::default() };
                 format!("came keep\n\n{}\n{}", fresh.head(told, now_ms), to_keep(&fresh))
             }
             Err(why) => {
                 let told = CacheStatus { forwarded, detail: Some(why), ..CacheStatus::default() };
-                format!("came\n\n{}", head(status, came.fields, told))
+                // An error of the origin says nothing about the stored response.
+                let change = if fault.is_some() { "" } else { " drop" };
+                format!("came{change}\n\n{}", head(status, came.fields, told))
             }
         },
     }
@@ -189,12 +215,12 @@ fn renew(
     let told = CacheStatus { forwarded, status: Some(304), ..CacheStatus::default() };
     match Stored::keep(request, stored.status, fields.clone(), exchange) {
         Ok(renewed) => {
-            let head = renewed.head(CacheStatus { is_stored: true, ..told }, exchange.answered_ms);
+            let head = renewed.head(told, exchange.answered_ms);
             format!("stored keep\n\n{head}\n{}", to_keep(&renewed))
         }
         Err(why) => {
             let told = CacheStatus { detail: Some(why), ..told };
-            format!("stored\n\n{}", head(stored.status, fields, told))
+            format!("stored drop\n\n{}", head(stored.status, fields, told))
         }
     }
 }
@@ -213,8 +239,8 @@ fn from_origin(request: &Head, now_ms: i64, origin: &mut Option<DemoOrigin>) -> 
     let header = |name: &str| request.field(name);
     let asked = demo_origin::Request { method: request.word(0), path, query, header: &header };
     let answer = origin.get_or_insert_with(|| DemoOrigin::new(now_s)).answer(&asked, now_s);
-    let end = if answer.is_cut { "cut".to_owned() } else { answer.delay_ms.to_string() };
-    let mut head = format!("{} {end}\n", answer.status);
+    let cut = if answer.is_cut { " cut" } else { "" };
+    let mut head = format!("{} {}{cut}\n", answer.status, answer.delay_ms);
     write(&mut head, &answer.headers);
     head.push('\n');
     let mut bytes = head.into_bytes();

@@ -8,7 +8,7 @@ fn ask(question: &str) -> String {
 
 /// What comes of a request, and the head under which it is kept.
 fn settled(stored: &str, came: &str, at_ms: i64) -> (String, String) {
-    let question = format!("settle {at_ms} {at_ms}\n\nGET /a\n\n{stored}\n\n{came}");
+    let question = format!("settle {at_ms} {at_ms} uri-miss\n\nGET /a\n\n{stored}\n\n{came}");
     let text = ask(&question);
     let mut parts = text.splitn(3, "\n\n").map(str::to_owned);
     let (what, head) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
@@ -21,7 +21,7 @@ const PAGE: &str = "200\ncache-control: max-age=10\netag: \"1\"";
 fn a_response_is_kept_used_and_validated() {
     let (came, kept) = settled("", PAGE, NOW);
     assert!(came.starts_with("came keep\n200\n"), "{came}");
-    assert!(came.ends_with("cache-status: service-worker; fwd=uri-miss; ttl=10; stored"), "{came}");
+    assert!(came.ends_with("cache-status: service-worker; fwd=uri-miss"), "{came}");
     assert!(kept.starts_with(&format!("{NOW} {NOW} 200\n")), "{kept}");
 
     let plan = |at_ms| ask(&format!("plan {at_ms}\n\nGET /a\n\n{}", kept.trim_end()));
@@ -31,7 +31,7 @@ fn a_response_is_kept_used_and_validated() {
 
     let (renewed, kept) = settled(kept.trim_end(), "304\netag: \"1\"\nx: new", NOW + 10_000);
     assert!(renewed.starts_with("stored keep\n200\n") && renewed.contains("\nx: new"), "{renewed}");
-    assert!(renewed.contains("; fwd=stale; fwd-status=304; ttl=10; stored"), "{renewed}");
+    assert!(renewed.contains("; fwd=stale; fwd-status=304; ttl=10"), "{renewed}");
     assert!(kept.contains("cache-control: max-age=10"), "{kept}");
 }
 
@@ -40,7 +40,7 @@ fn without_the_origin_what_is_stored_serves_and_says_so() {
     let (_, kept) = settled("", PAGE, NOW);
     let (stale, _) = settled(kept.trim_end(), "unreachable", NOW + 60_000);
     assert!(stale.starts_with("stored\n200\n") && stale.contains("age: 60"), "{stale}");
-    assert!(stale.contains("; fwd=stale; ttl=-50; detail=unreachable"), "{stale}");
+    assert!(stale.contains("; fwd=stale; ttl=-50; detail=origin-failed"), "{stale}");
     let (nothing, _) = settled("", "unreachable", NOW);
     assert!(nothing.starts_with("nothing\n504\n"), "{nothing}");
 }
@@ -69,8 +69,26 @@ fn a_stale_error_or_redirect_is_fetched_without_conditions() {
 #[test]
 fn what_must_not_be_kept_is_not() {
     let (came, kept) = settled("", "200\ncache-control: private, max-age=10", NOW);
-    assert!(came.starts_with("came\n200\n") && came.ends_with("; detail=private"), "{came}");
+    assert!(came.starts_with("came drop\n200\n") && came.ends_with("; detail=private"), "{came}");
     assert_eq!(kept, "");
+}
+
+#[test]
+fn only_the_first_client_gets_a_cookie() {
+    let (came, kept) = settled("", &format!("{PAGE}\nset-cookie: a=1"), NOW);
+    assert!(came.ends_with("; detail=set-cookie") && kept.is_empty(), "{came}");
+    let excluded = "200\ncache-control: max-age=10, no-cache=\"set-cookie\"\nset-cookie: a=1";
+    let (came, kept) = settled("", excluded, NOW);
+    assert!(came.starts_with("came keep") && came.contains("a=1"), "{came}");
+    assert!(!kept.contains("a=1"), "{kept}");
+}
+
+#[test]
+fn the_variant_has_only_the_headers_that_vary_names() {
+    let (_, kept) = settled("", &format!("{PAGE}\nvary: accept-language"), NOW);
+    let variant = |fields| ask(&format!("variant\n\nGET /a\n{fields}\n\n{}", kept.trim_end()));
+    assert_eq!(variant("accept-language: fr"), variant("accept-language: FR\nx: 1"));
+    assert_ne!(variant("accept-language: fr"), variant("accept-language: en"));
 }
 
 #[test]

@@ -6,15 +6,15 @@ use lab_kit::web::real::noted;
 use widgets::tag;
 use widgets::tag::Tag;
 
-use super::cache_status::CacheStatus;
+use super::cache_status::{CacheStatus, Outcome};
 use super::knowledge::Knowledge;
 use crate::cdn::message::Version;
 use crate::cdn::view::observed;
 
 /// How many responses are shown.
 const SHOWN_MAX: usize = 6;
-const NOTE: &str = "Versions and times are real, and the places on the map are not. The demo origin \
-    answers late on purpose, to simulate distance.";
+const NOTE: &str = "Versions and times are real, and the places on the map are not.";
+const DELAY_NOTE: &str = " The demo origin answers late on purpose, to simulate distance.";
 
 /// The confirmation of the latest action, or its error.
 pub type ActionResult = Option<Result<&'static str, String>>;
@@ -49,6 +49,12 @@ pub struct EdgeResponse {
     pub failure: Option<String>,
     /// Whether the body broke off, or was too long to read.
     pub is_cut: bool,
+    /// Whether the edge had it in its store when the body had ended. The head is sent before that is known.
+    pub is_kept: bool,
+    /// Whether the page purged the edge while it was on its way.
+    pub was_purged: bool,
+    /// Which header would make the next request a hit, where the response has no TTL.
+    pub advice: Option<String>,
 }
 
 impl EdgeResponse {
@@ -69,14 +75,25 @@ impl EdgeResponse {
         self.field("cache-status").unwrap_or_default()
     }
 
+    /// Whether the edge has a copy after this response.
+    pub fn has_copy(&self) -> bool {
+        let outcome = CacheStatus::of(&self.cache_status()).outcome();
+        self.is_kept || matches!(outcome, Outcome::Hit | Outcome::Stale)
+    }
+
     /// What the edge did, and why.
     pub fn explained(&self) -> String {
         let what = match &self.failure {
             Some(why) => ["The edge has no response to give, because ", why, "."].concat(),
-            None => CacheStatus::of(&self.cache_status()).explained(),
+            None => CacheStatus::of(&self.cache_status()).explained(self.is_kept),
         };
         let cut = " The body broke off or did not end, so the page read only a part.";
-        if self.is_cut { what + cut } else { what }
+        let purged = " The edge was purged while the response was on its way.";
+        match () {
+            () if self.is_cut => what + cut,
+            () if self.was_purged && !self.has_copy() => what + purged,
+            () => what,
+        }
     }
 }
 
@@ -110,12 +127,17 @@ impl ResponseLog {
             Some(Err(why)) => (["✕ ", why].concat(), "tone-lost"),
             None => (self.known.sentence(), ""),
         };
-        tag!(div, class: "cdn-headline").child(tag!(p, class: tone, role: "status").text(text))
+        let latest = self.latest().filter(|_| done.is_none() && !self.known.is_waiting);
+        let advice = latest.and_then(|answer| answer.advice.clone());
+        tag!(div, class: "cdn-headline")
+            .child(tag!(p, class: tone, role: "status").text(text))
+            .maybe(advice.map(|advice| tag!(p, class: "cdn-advice").text(advice)))
     }
 
     /// That event on the map. The places are those of origin and edge.
-    pub fn map(&self, places: [&'static str; 2], width: u32) -> Tag {
-        noted(observed::draw(&self.known.observed(places, now_ms()), width).into(), NOTE)
+    pub fn map(&self, places: [&'static str; 2], is_delayed: bool, width: u32) -> Tag {
+        let note = [NOTE, if is_delayed { DELAY_NOTE } else { "" }].concat();
+        noted(observed::draw(&self.known.observed(places, now_ms()), width).into(), note)
     }
 
     /// Draws them with their headers, the latest first.

@@ -51,11 +51,6 @@ impl<'a> CacheStatus<'a> {
         self.has_flag("hit")
     }
 
-    /// Whether it has a copy after this answer.
-    pub fn has_copy(self) -> bool {
-        self.has_flag("stored") || !matches!(self.outcome(), Outcome::Miss | Outcome::Failed)
-    }
-
     /// For how many more seconds the answer is fresh; at zero and below it is stale.
     pub fn left_s(self) -> Option<i64> {
         self.parameter("ttl")?.parse().ok()
@@ -73,14 +68,15 @@ impl<'a> CacheStatus<'a> {
                 }
             }
             _ if self.parameter("fwd-status") == Some("304") => Outcome::Revalidated,
-            _ if is_stale && !self.has_flag("stored") => Outcome::Stale,
+            // A detail says why the copy is served. Without one, the origin has sent a response that is never fresh.
+            Some(detail) if is_stale && detail != "origin-clock-behind" => Outcome::Stale,
             Some("no-answer" | "unreachable") => Outcome::Failed,
             _ => Outcome::Miss,
         }
     }
 
-    /// The same in a sentence, with the reason.
-    pub fn explained(self) -> String {
+    /// The same in a sentence, with the reason. `is_kept` says whether the store has the response afterwards.
+    pub fn explained(self, is_kept: bool) -> String {
         let left = self.parameter("ttl").unwrap_or_default();
         let whole = match self.outcome() {
             Outcome::Hit => {
@@ -90,6 +86,9 @@ impl<'a> CacheStatus<'a> {
             Outcome::Stale if self.is_hit() => {
                 "Stored, but stale: the copy is served while the origin is asked for a new one."
             }
+            Outcome::Stale if self.parameter("fwd-status").is_some() => {
+                "Stored, but stale: the copy is served because the origin answered with an error."
+            }
             Outcome::Stale => {
                 "Stored, but stale: the copy is served because the origin does not answer."
             }
@@ -97,13 +96,16 @@ impl<'a> CacheStatus<'a> {
                 "Stored, but stale: the origin was asked, and says that the copy still holds."
             }
             Outcome::Failed => "No stored copy may be served, and the origin does not answer.",
-            Outcome::Miss => return self.miss(),
+            Outcome::Miss => return self.miss(is_kept),
         };
         whole.to_owned()
     }
 
-    fn miss(self) -> String {
+    fn miss(self, is_kept: bool) -> String {
         let why = match self.parameter("fwd") {
+            _ if self.has_flag("collapsed") => {
+                "Another request was already asking the origin, so this one waited for it"
+            }
             Some("uri-miss") => "The edge had no copy, so it asked the origin",
             Some("vary-miss") => {
                 "Only copies for other readers were stored, so the origin was asked"
@@ -112,7 +114,7 @@ impl<'a> CacheStatus<'a> {
             _ => "The origin was asked",
         };
         let then = match self.parameter("detail") {
-            _ if self.has_flag("stored") => ", and the response is kept.",
+            _ if is_kept => ", and the response is kept.",
             Some("private") => ". The response is for one reader alone, and not kept.",
             Some("no-store") => ". The origin forbids keeping the response.",
             Some("set-cookie") => ". The response sets a cookie, and is not kept.",
@@ -128,7 +130,7 @@ impl<'a> CacheStatus<'a> {
             Some("vary-star") => ". The response says “Vary: *”, and is not kept.",
             Some("too-large") => ". The response is too large to keep.",
             Some("no-length") => ". The response does not mark its end, and is not kept.",
-            _ => ".",
+            _ => ". The response is not kept.",
         };
         [why, then].concat()
     }
@@ -153,11 +155,20 @@ mod tests {
             ("near; fwd=uri-miss; detail=unreachable", Outcome::Failed, "does not answer"),
             ("near; fwd=stale; detail=no-answer", Outcome::Failed, "does not answer"),
             ("near; fwd=vary-miss; stored", Outcome::Miss, "for other readers"),
+            (
+                "near; fwd=stale; fwd-status=503; ttl=-9; detail=stale-if-error",
+                Outcome::Stale,
+                "an error",
+            ),
+            ("near; fwd=uri-miss; ttl=0", Outcome::Miss, "is not kept"),
+            ("near; fwd=stale; collapsed", Outcome::Miss, "waited for it"),
             ("", Outcome::Miss, "The origin was asked."),
         ] {
             let parsed = CacheStatus::of(cache_status);
             assert_eq!(parsed.outcome(), outcome, "{cache_status}");
-            assert!(parsed.explained().contains(words), "{cache_status}: {}", parsed.explained());
+            let explained = parsed.explained(cache_status.ends_with("stored"));
+            assert!(explained.contains(words), "{cache_status}: {explained}");
+            assert!(!parsed.explained(false).contains("is kept"), "{cache_status}");
         }
     }
 }

@@ -40,13 +40,14 @@ pub fn panel(panel: &Panel, context: &PanelContext, on: &Callback<Input>) -> Htm
                 .child(head)
                 .child(form(panel, on))
                 .child(panel.answers.picture())
+                .child(unlock(panel, on))
                 .child(folds),
         )
         .child(
             tag!(div, class: "cdn-result")
                 .child(panel.answers.headline(&panel.done))
                 .child(headers::draw(panel.answers.latest()))
-                .child(panel.answers.map(places, context.width)),
+                .child(panel.answers.map(places, panel.is_delayed(), context.width)),
         );
     tag!(section, class: "cdn-edge", "aria-labelledby": "cdn-edge-title",
         "data-edge": if panel.uses_worker { "worker" } else { "companion" })
@@ -63,10 +64,12 @@ fn edge_description(panel: &Panel, context: &PanelContext) -> String {
             format!("The server runs it at {address}, in front of {origin}.")
         }
         (None, about) => {
-            let why = match about {
-                Some(_) => "",
-                None if context.has_companion => ", because the server runs without --edge",
-                None => ", because no Faultline server runs",
+            let why = match panel.refusal.as_ref().map(|refusal| refusal.status) {
+                _ if about.is_some() || panel.is_locked => "",
+                Some(Some(404)) => ", because the server runs without --edge",
+                Some(_) => ", because the page cannot use the server’s edge",
+                None if context.has_companion => "",
+                None => ", because no Faultline server answers",
             };
             format!("It is a service worker in this browser, with a demo origin{why}.")
         }
@@ -95,16 +98,37 @@ fn checkbox(label: &'static str, is_on: bool, on: Callback<bool>) -> Tag {
     tag!(label).child(input).text([" ", label].concat())
 }
 
-/// The path, and the buttons. Those that change something at the companion may need its token.
+fn token(label: &'static str, panel: &Panel, on: &Callback<Input>) -> Tag {
+    let field = tag!(input, "type": "password", autocomplete: "off");
+    entry(label, field.value(panel.token.clone().into()), on, Input::Token)
+}
+
+/// Asks for the token of a companion whose edge answers nothing without it.
+fn unlock(panel: &Panel, on: &Callback<Input>) -> Tag {
+    let unlock = on.reform(|()| Input::Unlock);
+    let form = panel.is_locked.then(|| {
+        tag!(form, class: "row")
+            .on_submit(move |event| {
+                event.prevent_default();
+                unlock.emit(());
+            })
+            .child(
+                tag!(p, class: "soft").text("The server has an edge too, which needs its token."),
+            )
+            .child(token("Token, from its log or --edge-token", panel, on))
+            .child(tag!(button).text("Use the server’s edge"))
+    });
+    tag!(div, class: "cdn-unlock").maybe(form)
+}
+
+/// The path, and the buttons. Requests to the companion may need its token.
 fn form(panel: &Panel, on: &Callback<Input>) -> Tag {
     let path = tag!(input, "type": "text", autocomplete: "off", inputmode: "url",
         autocorrect: "off", autocapitalize: "off", spellcheck: "false")
     .value(panel.path.clone().into());
-    let token = panel.companion().filter(|about| !about.is_trusted).map(|_| {
-        let field = tag!(input, "type": "password", autocomplete: "off");
-        let field = field.value(panel.token.clone().into());
-        entry("Token for these, from the server’s log or --edge-token", field, on, Input::Token)
-    });
+    let needs_token = panel.companion().is_some_and(|about| !about.is_trusted);
+    let token = needs_token
+        .then(|| token("Token for these, from the server’s log or --edge-token", panel, on));
     let is_demo = panel.own_origin().is_none();
     let changes = tag!(div, class: "row cdn-changes")
         .child(button("Purge the edge", Input::Purge, on))
@@ -184,9 +208,8 @@ fn terminal(panel: &Panel, about: &About, on: &Callback<Input>) -> Tag {
 }
 
 fn in_browser(panel: &Panel, on: &Callback<Input>) -> Tag {
-    let about = "A service worker is a script that your browser runs between pages and the network. This one starts \
-                 with the first request, and answers only for a folder of its own. Paths below /site/ are the files \
-                 of this site.";
+    let about = "A service worker is a script that your browser runs between pages and the network. This one \
+                 answers only for a folder of its own. Paths below /site/ are the files of this site.";
     let running = panel.worker.as_ref().map(|_| {
         let href = worker::url(&panel.address().unwrap_or_default());
         tag!(div, class: "row")

@@ -42,9 +42,7 @@ fn meaning(name: &str, value: &str, answer: &EdgeResponse) -> String {
                 Outcome::Hit => "The edge had a fresh copy. “ttl” is its seconds left.",
                 Outcome::Stale => "The edge served a copy that is no longer fresh.",
                 Outcome::Revalidated => "The origin answered 304: the copy is still right.",
-                Outcome::Miss if parsed.has_copy() => {
-                    "The edge asked the origin, and stored a copy."
-                }
+                Outcome::Miss if answer.is_kept => "The edge asked the origin, and stored a copy.",
                 Outcome::Miss => "The edge asked the origin, and stored nothing.",
                 Outcome::Failed => "The edge got no response from the origin.",
             }
@@ -58,7 +56,12 @@ fn meaning(name: &str, value: &str, answer: &EdgeResponse) -> String {
         "Expires" => "Copies are fresh until then, unless max-age says otherwise.",
         "Age" => return ["The origin made or confirmed it ", value, " s ago."].concat(),
         "Last-Modified" if answer.field("ETag").is_some() => "The time of the last change.",
+        "Last-Modified" if answer.advice.is_some() => {
+            "A date does not tell two users’ pages apart."
+        }
+        "ETag" | "Last-Modified" if !answer.has_copy() => "It identifies this version.",
         "ETag" | "Last-Modified" => "With it, the edge can ask whether this has changed.",
+        "Vary" if !answer.has_copy() => "The response depends on these headers of the request.",
         "Vary" => "The edge keeps a copy for each value of these headers.",
         _ => "A cookie belongs to one reader.",
     };

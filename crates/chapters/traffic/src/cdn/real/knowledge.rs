@@ -72,8 +72,8 @@ impl Knowledge {
         let shelf = match how {
             None => Shelf::Bare("unknown"),
             Some(CacheOutcome::Stale) if parsed.is_hit() => Shelf::Bare("renews"),
-            _ if parsed.has_copy() && !answer.has_file() => Shelf::Status(answer.status),
-            _ if parsed.has_copy() => {
+            _ if answer.has_copy() && !answer.has_file() => Shelf::Status(answer.status),
+            _ if answer.has_copy() => {
                 Shelf::Copy(content, (left_ms, left_ms.saturating_add(age_ms)))
             }
             _ => Shelf::Bare("no copy"),

@@ -1,15 +1,14 @@
 //! The panel's state: which edge it uses, what it requests there, and what came back.
 
-use gloo::timers::callback::Interval;
-use wasm_bindgen_futures::spawn_local;
+use gloo::timers::callback::{Interval, Timeout};
 use web_sys::ServiceWorkerRegistration;
 use yew::prelude::*;
 
 use super::answers::{ActionResult, EdgeResponse, ResponseLog};
-use super::cache_status::CacheStatus;
-use super::companion::{self, Events};
+use super::cache_status::{CacheStatus, Outcome};
+use super::companion::{self, ApiError, Events};
 use super::prediction::{PageRequest, Prediction, Predictor};
-use super::words::compare;
+use super::words::{advice, compare};
 use super::{LANGUAGES, draw, target, worker};
 use crate::cdn::message::Version;
 use http_cache::protocol::{About, Happened};
@@ -18,6 +17,8 @@ use lab_kit::web::real::PanelContext;
 
 /// So many events are shown.
 const SHOWN_MAX: usize = 6;
+/// The wait before a stream of events that has ended is opened again, in milliseconds.
+const LISTEN_MS: u32 = 3_000;
 
 /// How long the demo origin lets its response be kept: the words of the choice, and the header.
 pub const LIFETIMES: [(&str, &str); 7] = [
@@ -55,6 +56,8 @@ pub enum Input {
     Path(String),
     /// The token of the companion.
     Token(String),
+    /// To use the companion's edge with that token.
+    Unlock,
     Fetch,
     /// A new version at the demo origin, of which no cache can know.
     Publish,
@@ -68,19 +71,21 @@ pub enum Input {
 
 pub enum PanelMsg {
     Input(Input),
-    /// The companion's edge, or why it has none.
-    About(Result<About, String>),
+    /// The companion's edge, or why the page cannot use one. With `true`, the user has asked for that edge.
+    About(Result<About, ApiError>, bool),
     /// The browser has this edge now, which may be cut off from its origin.
     Worker(Option<ServiceWorkerRegistration>, bool),
     /// The result of starting the browser's edge for this input.
     Started(Input, Result<ServiceWorkerRegistration, String>),
     /// The response to a request, which the rules had predicted.
-    Answered(PageRequest, Prediction, Result<EdgeResponse, String>),
+    Answered(PageRequest, Prediction, Result<EdgeResponse, ApiError>),
     /// The result of publishing a new version of a path.
-    Published(String, Result<Option<Version>, String>),
-    Purged(Result<(), String>),
-    /// A request of any client has reached the companion's edge.
-    Happened(Happened),
+    Published(String, Result<Option<Version>, ApiError>),
+    Purged(Result<(), ApiError>),
+    /// A request of any client has reached the companion's edge. `None` when the stream of these has ended.
+    Happened(Option<Happened>),
+    /// It is time to open that stream again.
+    Listen,
     /// A second has passed, so the remaining TTLs are redrawn.
     Tick,
 }
@@ -88,6 +93,10 @@ pub enum PanelMsg {
 pub struct Panel {
     /// The companion's edge.
     pub about: Option<About>,
+    /// Why the page cannot use it.
+    pub refusal: Option<ApiError>,
+    /// Whether the companion has it, and waits for its token.
+    pub is_locked: bool,
     /// The browser's edge, while it runs.
     pub worker: Option<ServiceWorkerRegistration>,
     /// Whether the browser's edge is in use.
@@ -111,6 +120,7 @@ pub struct Panel {
     predictor: Predictor,
     count: u32,
     _listening: Option<Events>,
+    _listen_again: Option<Timeout>,
     _tick: Interval,
 }
 
@@ -120,13 +130,20 @@ impl Component for Panel {
 
     fn create(ctx: &Context<Self>) -> Panel {
         ctx.link().send_future(async {
-            let Some(found) = worker::find().await else { return PanelMsg::Tick };
+            // The worker can be installed only with a connection, and its first use may come without one.
+            let found = match worker::find().await {
+                None => worker::start().await.ok(),
+                found => found,
+            };
+            let Some(found) = found else { return PanelMsg::Tick };
             let is_offline = worker::is_offline(&found).await;
             PanelMsg::Worker(Some(found), is_offline)
         });
         let tick = ctx.link().callback(|()| PanelMsg::Tick);
         let mut panel = Panel {
             about: None,
+            refusal: None,
+            is_locked: false,
             worker: None,
             uses_worker: true,
             is_offline: false,
@@ -142,6 +159,7 @@ impl Component for Panel {
             predictor: Predictor::default(),
             count: 0,
             _listening: None,
+            _listen_again: None,
             _tick: Interval::new(1_000, move || tick.emit(())),
         };
         panel.discover_edge(ctx);
@@ -156,15 +174,21 @@ impl Component for Panel {
     fn update(&mut self, ctx: &Context<Self>, msg: PanelMsg) -> bool {
         match msg {
             PanelMsg::Input(input) => self.on_input(ctx, input),
-            PanelMsg::About(Ok(about)) => {
-                self._listening = Events::listen(ctx.link().callback(PanelMsg::Happened));
-                self.about = Some(about);
+            PanelMsg::About(Ok(about), is_wanted) => {
+                (self.about, self.refusal, self.is_locked) = (Some(about), None, false);
+                self.listen(ctx);
                 // A user who has begun with the browser's edge stays there.
-                if self.count == 0 && !self.answers.known.is_waiting {
+                if is_wanted || self.count == 0 && !self.answers.known.is_waiting {
                     self.switch_to(false);
                 }
             }
-            PanelMsg::About(Err(_)) => {}
+            PanelMsg::About(Err(error), is_wanted) => {
+                self.is_locked |= error.needs_token();
+                if is_wanted {
+                    self.done = Some(Err(error.why.clone()));
+                }
+                self.refusal = Some(error);
+            }
             PanelMsg::Worker(worker, is_offline) => {
                 (self.worker, self.is_offline) = (worker, is_offline)
             }
@@ -187,12 +211,20 @@ impl Component for Panel {
                 self.predictor.forget(now_ms() as i64);
                 self.done = Some(Ok("The edge is empty."));
             }
-            PanelMsg::Answered(.., Err(why)) => {
+            PanelMsg::Answered(.., Err(error)) => {
                 self.answers.known.lost();
-                self.fail(why);
+                self.on_error(error);
             }
-            PanelMsg::Published(_, Err(why)) | PanelMsg::Purged(Err(why)) => self.fail(why),
-            PanelMsg::Happened(happened) => {
+            PanelMsg::Published(_, Err(error)) | PanelMsg::Purged(Err(error)) => {
+                self.on_error(error)
+            }
+            PanelMsg::Listen => self.listen(ctx),
+            PanelMsg::Happened(None) => {
+                let link = ctx.link().clone();
+                self._listen_again =
+                    Some(Timeout::new(LISTEN_MS, move || link.send_message(PanelMsg::Listen)));
+            }
+            PanelMsg::Happened(Some(happened)) => {
                 let number = self.events.last().map_or(0, |(number, _)| number + 1);
                 self.events.drain(..self.events.len().saturating_sub(SHOWN_MAX - 1));
                 self.events.push((number, happened));
@@ -216,8 +248,19 @@ impl Panel {
     /// Asks for the companion's edge as soon as it is known that a companion serves the page.
     fn discover_edge(&mut self, ctx: &Context<Self>) {
         if ctx.props().context.has_companion && !std::mem::replace(&mut self.is_asked, true) {
-            companion::about(ctx.link().callback(PanelMsg::About));
+            self.ask_about(ctx, false);
         }
+    }
+
+    fn ask_about(&self, ctx: &Context<Self>, is_wanted: bool) {
+        let token = self.token.clone();
+        ctx.link()
+            .send_future(async move { PanelMsg::About(companion::about(&token).await, is_wanted) });
+    }
+
+    fn listen(&mut self, ctx: &Context<Self>) {
+        let on = ctx.link().callback(PanelMsg::Happened);
+        self._listening = Some(Events::listen(self.token.clone(), on));
     }
 
     /// The companion's edge, while it is in use.
@@ -247,6 +290,14 @@ impl Panel {
         let all: Vec<_> =
             lifetime.into_iter().chain(on.map(|((_, query), _)| (*query).to_owned())).collect();
         Ok(if all.is_empty() { path } else { [&path, "?", &all.join("&")].concat() })
+    }
+
+    /// Whether the demo origin delays the response that the map shows, or else the next one.
+    pub fn is_delayed(&self) -> bool {
+        let latest = self.answers.latest().map(|answer| answer.address.clone());
+        latest
+            .or_else(|| self.address().ok())
+            .is_some_and(|address| self.is_demo(&address) && address.contains("delay="))
     }
 
     fn is_demo(&self, path: &str) -> bool {
@@ -281,6 +332,14 @@ impl Panel {
         (self.done, self.answers.known.is_waiting) = (Some(Err(why)), false);
     }
 
+    fn on_error(&mut self, error: ApiError) {
+        // A companion makes another token at each start, so the field for the token must come back.
+        if let Some(about) = self.about.as_mut().filter(|_| error.needs_token()) {
+            about.is_trusted = false;
+        }
+        self.fail(error.why);
+    }
+
     fn on_input(&mut self, ctx: &Context<Self>, input: Input) {
         match input {
             Input::Lifetime(lifetime) => self.lifetime = lifetime % LIFETIMES.len(),
@@ -288,6 +347,7 @@ impl Panel {
             Input::Language(language) => self.language = language % LANGUAGES.len(),
             Input::Path(path) => self.path = path,
             Input::Token(token) => self.token = token,
+            Input::Unlock => self.ask_about(ctx, true),
             Input::UseWorker(uses_worker) => self.switch_to(uses_worker),
             Input::RemoveWorker => {
                 let Some(worker) = self.worker.clone() else { return };
@@ -306,7 +366,7 @@ impl Panel {
                 self.is_offline = is_offline;
                 self.worker.iter().for_each(|worker| worker::set_offline(worker, is_offline));
             }
-            Input::Purge => self.purge(ctx.link().callback(PanelMsg::Purged)),
+            Input::Purge => self.purge(ctx),
             Input::Fetch | Input::Publish => match self.address() {
                 Ok(address) if input == Input::Fetch => self.fetch(ctx, address),
                 Ok(address) => self.publish(ctx, address.split('?').next().unwrap_or_default()),
@@ -327,37 +387,57 @@ impl Panel {
         self.answers.known.is_waiting = true;
         let request = self.request(address);
         // Switches may be turned before the edge answers.
-        let (predicted, sent) = (self.predictor.predict(&request), request.clone());
-        let on =
-            ctx.link().callback(move |answer| PanelMsg::Answered(sent.clone(), predicted, answer));
-        match self.worker_in_use() {
-            Some(worker) => worker::fetch(worker, &request, on),
-            None => companion::fetch(&request, on),
-        }
+        let predicted = self.predictor.predict(&request);
+        let Some(worker) = self.worker_in_use() else {
+            let token = self.token.clone();
+            return ctx.link().send_future(async move {
+                let answer = companion::fetch(&request, &token).await;
+                PanelMsg::Answered(request, predicted, answer)
+            });
+        };
+        let sent = request.clone();
+        let on = ctx.link().callback(move |answer: Result<_, String>| {
+            PanelMsg::Answered(sent.clone(), predicted, answer.map_err(ApiError::unanswered))
+        });
+        worker::fetch(worker, &request, on);
     }
 
     fn publish(&self, ctx: &Context<Self>, path: &str) {
         let published = path.to_owned();
-        let on = ctx.link().callback(move |done| PanelMsg::Published(published.clone(), done));
-        match self.worker_in_use() {
-            Some(worker) => worker::publish(worker, path, on),
-            None => companion::publish(path, &self.token, on),
-        }
+        let Some(worker) = self.worker_in_use() else {
+            let token = self.token.clone();
+            return ctx.link().send_future(async move {
+                let done = companion::publish(&published, &token).await;
+                PanelMsg::Published(published, done)
+            });
+        };
+        let on = ctx.link().callback(move |done: Result<_, String>| {
+            PanelMsg::Published(published.clone(), done.map_err(ApiError::unanswered))
+        });
+        worker::publish(worker, path, on);
     }
 
-    fn purge(&self, on: Callback<Result<(), String>>) {
-        match self.worker_in_use().cloned() {
-            Some(worker) => spawn_local(async move { on.emit(worker::purge(&worker).await) }),
-            None => companion::purge(&self.token, on),
-        }
+    fn purge(&self, ctx: &Context<Self>) {
+        let (worker, token) = (self.worker_in_use().cloned(), self.token.clone());
+        ctx.link().send_future(async move {
+            PanelMsg::Purged(match worker {
+                Some(worker) => worker::purge(&worker).await.map_err(ApiError::unanswered),
+                None => companion::purge(&token).await,
+            })
+        });
     }
 
     fn on_response(&mut self, request: &PageRequest, predicted: Prediction, answer: EdgeResponse) {
-        self.predictor.learn(
-            request,
-            (answer.status, &answer.fields),
-            answer.took_ms.ceil() as i64,
-        );
+        let cache_status = answer.cache_status();
+        let parsed = CacheStatus::of(&cache_status);
+        // The edge's own error says nothing about the origin's response.
+        if parsed.outcome() != Outcome::Failed {
+            let took_ms = answer.took_ms.ceil() as i64;
+            self.predictor.learn(request, (answer.status, &answer.fields), took_ms);
+            if !answer.has_copy() {
+                self.predictor.not_kept(request);
+            }
+        }
         (self.count, self.done) = (self.count + 1, None);
         let fresh_s = match self.predictor.predict(&self.request(request.address.clone())) {
             Prediction::Hit(left_s) => Some(left_s),
@@ -366,7 +446,9 @@ impl Panel {
         self.answers.push(EdgeResponse {
             number: self.count,
             fresh_s,
-            remark: compare(predicted, CacheStatus::of(&answer.cache_status()).outcome()),
+            remark: compare(predicted, parsed),
+            advice: advice(&self.predictor.rules, &answer),
+            was_purged: self.predictor.was_purged_since(request),
             version: answer.version.filter(|_| self.is_demo(&request.address)),
             ..answer
         });

@@ -84,17 +84,13 @@ impl Predictor {
     }
 
     fn find(&self, request: &PageRequest) -> Option<Stored> {
-        let is_for = |known: &&Known| {
-            known.address == request.address
-                && known.variant == vary::variant(&request.fields, &known.names)
-        };
-        self.known.iter().find(is_for).map(|known| known.stored)
+        self.known.iter().find(|known| known.is_for(request)).map(|known| known.stored)
     }
 
     /// Learns from a response that took `took_ms` milliseconds.
     pub fn learn(&mut self, request: &PageRequest, (status, answer): (u16, &Fields), took_ms: i64) {
         // The edge keeps nothing that was under way when it was purged.
-        if request.at_ms < self.purged_ms {
+        if self.was_purged_since(request) {
             return;
         }
         let cache_status = answer.first("cache-status").unwrap_or_default();
@@ -131,10 +127,27 @@ impl Predictor {
         self.known.push(Known { address: request.address.clone(), names, variant, stored });
     }
 
+    /// The edge has no copy of the response to a request, even if the rules allow one.
+    pub fn not_kept(&mut self, request: &PageRequest) {
+        self.known.retain(|known| !known.is_for(request) || known.stored.kept.is_err());
+    }
+
+    /// Whether the edge was purged after a request was sent.
+    pub fn was_purged_since(&self, request: &PageRequest) -> bool {
+        request.at_ms < self.purged_ms
+    }
+
     /// Everything was purged, at an instant in milliseconds.
     pub fn forget(&mut self, now_ms: i64) {
         self.known.clear();
         self.purged_ms = now_ms;
+    }
+}
+
+impl Known {
+    fn is_for(&self, request: &PageRequest) -> bool {
+        self.address == request.address
+            && self.variant == vary::variant(&request.fields, &self.names)
     }
 }
 

@@ -1,5 +1,5 @@
 //! An edge without any server: the service worker `static/edge.js`, which runs the lab's rules before the site's files
-//! and a demo origin of its own. It answers below `cached/` alone, from its first use until it is removed.
+//! and a demo origin of its own. It answers below `cached/` alone, from the panel's first showing until it is removed.
 
 use gloo::utils::window;
 use js_sys::{Array, Object, Promise, Reflect};
@@ -72,7 +72,11 @@ pub async fn start() -> Result<ServiceWorkerRegistration, String> {
     let options = RegistrationOptions::new();
     options.set_scope(FOLDER);
     let started = JsFuture::from(container.register_with_options(SCRIPT, &options)).await;
-    let worker = started.map_err(|why| error_message(&why))?.unchecked_into();
+    let no_script = |why| {
+        let why = error_message(&why);
+        ["its first start needs a connection to this site. The browser says: ", &why].concat()
+    };
+    let worker = started.map_err(no_script)?.dyn_into().map_err(|_| "the browser blocks it")?;
     ready(&worker).await?;
     Ok(worker)
 }
@@ -213,6 +217,8 @@ fn read(address: String, reply: &JsValue) -> Result<EdgeResponse, String> {
         version: version(reply),
         took_ms: get("ms").as_f64().unwrap_or_default(),
         picture: get("picture").as_string(),
+        is_kept: get("isKept").is_truthy(),
+        is_cut: get("isCut").is_truthy(),
         ..EdgeResponse::default()
     })
 }
