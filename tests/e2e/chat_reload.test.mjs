@@ -188,7 +188,10 @@ test("each room keeps its draft, each window its room, and nothing unsent goes w
   const { page, complaints, close } = await open(browser);
   const [room, other] = [freshRoom(), freshRoom("other")];
   await sit(page, room);
+  await button(seat(page), "Disconnect").click();
   await button(page, "Add a second person").click();
+  await connected(page, 1);
+  assert.equal(await button(seat(page), "Reconnect").count(), 1, "the first window is as it was");
   await draft(page, 1).fill("for the first room");
   await join(page, other, 1);
   assert.equal(await draft(page, 1).inputValue(), "");

@@ -265,8 +265,9 @@ impl Component for Panel {
         let class = if context.width >= 700 { "chat-seats" } else { "chat-seats narrow" };
         let members = self.members();
         let server = if self.backend == Some(Backend::Tabs) { "One of the tabs" } else { "Server" };
+        // Each of the seats has a key. Otherwise a window would be created again when another one is added.
         let picture = tag!(div, class: "chat-tiers")
-            .child(tag!(div, class: class).children(windows).maybe(invitation.or(waits)))
+            .child(tag!(div, class: class).children(windows).children(invitation.or(waits)))
             .child(noted(observed::draw(&members, server, context.width).into(), NOTE));
         let controls = tag!(div)
             .child(tag!(div, class: "row").maybe(more).child(self.copy_link()))
@@ -366,6 +367,7 @@ impl Panel {
             .clicked(ctx.link().callback(|_| PanelMsg::Add))
             .text("Add a second person");
         tag!(section, class: "chat-invitation", "aria-label": "Invite others")
+            .key("invitation")
             .child(
                 tag!(p).text(
                     "A chat needs two people. The second one gets a connection of their own.",
@@ -404,6 +406,7 @@ impl Panel {
 fn answer(members: &[&Observed]) -> String {
     let tail = members.iter().map(|member| member.position()).max().unwrap_or(0);
     match members.iter().find(|member| !member.is_connected) {
+        _ if members.is_empty() => "The page has not joined a room yet.".to_owned(),
         _ if tail == 0 => {
             "Send a message. The server gives it an offset in the room’s log.".to_owned()
         }
