@@ -236,7 +236,7 @@ mod tests {
     #[test]
     fn the_edges_own_rules_count() {
         let mut predictor = Predictor::default();
-        predictor.rules.negative_s = 60;
+        (predictor.rules.guesses_ttl, predictor.rules.negative_s) = (true, 60);
         predictor.learn(&request("fr", 0), (404, &fields(&[])), 0);
         assert_eq!(predictor.predict(&request("fr", 20_000)), Prediction::Hit(40));
     }
