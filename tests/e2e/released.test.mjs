@@ -13,6 +13,7 @@ import { until } from "./support/waits.mjs";
 const site = process.env.FAULTLINE_URL;
 const read = (path) => readFileSync(new URL(`../../crates/server/tests/released/${path}`, import.meta.url), "utf8");
 const sample = (path) => JSON.parse(read(path));
+const table = (path) => read(path).trim().split("\n").slice(1).map((row) => row.split("\t"));
 const DRAFTS = sample("cbc77f03/drafts.json");
 const STORAGE = sample("4ecd1adb/local-storage.json");
 const ADDRESSES = sample("4ecd1adb/addresses.json");
@@ -151,7 +152,7 @@ const BOARD = {
 };
 
 test("links of the board, of its review and of a report of format 2 show what they did", async () => {
-  const rows = read("a8caf2b8/board.tsv").trim().split("\n").slice(1).map((row) => row.split("\t"));
+  const rows = table("a8caf2b8/board.tsv");
   assert.deepEqual(rows.map(([name]) => name), Object.keys(BOARD));
   const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   for (const [name, address] of rows) {
@@ -191,7 +192,7 @@ const COPIED = {
 };
 
 test("a report of format 3, and links below a lab's static page, show what they did", async () => {
-  const rows = read("bca53e20/board.tsv").trim().split("\n").slice(1).map((row) => row.split("\t"));
+  const rows = table("bca53e20/board.tsv");
   assert.deepEqual(rows.map(([name]) => name), Object.keys(COPIED));
   for (const [name, address] of rows) {
     const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
@@ -226,4 +227,44 @@ test("the front page's links lead to their labs, and each static page has its an
     const wanted = anchor ? [anchor] : anchors.filter((name) => name !== "code" && path !== "lab/on-call/");
     assert.deepEqual(wanted.filter((name) => !html.includes(`id="${name}"`)), [], address);
   }
+});
+
+test("two steps of Play are kept, and the third completes the lab", async () => {
+  const storage = sample("2a204147/local-storage.json");
+  const [, , link] = table("2a204147/links.tsv").find(([lab, step]) => lab === "saga" && step === "play:break");
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
+  await page.goto(`${site}#/teach`);
+  await page.evaluate((all) => Object.assign(localStorage, all), { ...storage, "faultline.progress.chat": "used broken proved" });
+  await loadAnew(page, site, link);
+  await page.locator(".play-outcome[data-tone=wait] .result", { hasText: /ramen is refused/ }).waitFor();
+  await press(page, "Check every execution");
+  await page.getByRole("tab", { name: "Check", selected: true }).waitFor();
+  await page.goto(`${site}#/`);
+  const done = (lab) => page.locator(`a.card[href^="#/lab/${lab}"]`, { hasText: "✓" });
+  await done("saga").first().waitFor();
+  await done("chat").first().waitFor();
+  assert.equal(await done("hash-ring").count(), 0);
+  const kept = await page.evaluate((keys) => Object.fromEntries(keys.map((key) => [key, localStorage[key]])), Object.keys(storage));
+  assert.deepEqual(kept, { ...storage, "faultline.progress.saga": "used broken proved" });
+  assert.deepEqual(complaints, []);
+});
+
+// What the address of each tab must show.
+const TABS = {
+  story: /1 of \d/,
+  play: /Use it.*Break it.*Prove it/s,
+  practice: /Challenges.*Try this/is,
+  lesson: /What goes wrong/,
+  real: /Do real servers still agree on every order/,
+  many: /How long do locks stay held/,
+  check: /Can a crash make one participant commit an order.*No, in no possible run/s,
+};
+
+test("the address of each tab shows its content", async () => {
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
+  for (const [tab, words] of Object.entries(TABS)) {
+    await page.goto(`${site}#/lab/two-phase-commit?tab=${tab}`);
+    await until(async () => words.test(await page.locator("#app").innerText()));
+  }
+  assert.deepEqual(complaints, []);
 });

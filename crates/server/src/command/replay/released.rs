@@ -3,10 +3,15 @@
 use std::fs;
 use std::path::PathBuf;
 
-use super::Replay;
+use kernel::Tone;
+use lab_kit::steps::Steps;
 
-const RELEASES: [&str; 8] =
-    ["e6e8a32", "d4c6b59", "d0872f40", "cbc77f03", "2d6ad6df", "4ecd1adb", "a8caf2b8", "bca53e20"];
+use super::{Replay, Replayed};
+
+const RELEASES: [&str; 9] = [
+    "e6e8a32", "d4c6b59", "d0872f40", "cbc77f03", "2d6ad6df", "4ecd1adb", "a8caf2b8", "bca53e20",
+    "2a204147",
+];
 
 /// The released digests of wrong results, each with the right one. `CHANGELOG.md` has the corrections.
 const CORRECTED: [(&str, &str); 3] = [
@@ -29,9 +34,13 @@ fn rows(path: &str) -> Vec<Vec<String>> {
     sample(path).lines().skip(1).map(row).collect()
 }
 
-fn assert_digest(what: &str, link: &str, digest: &str) {
+fn replay(what: &str, link: &str) -> Replayed {
     let command = Replay { link: link.to_owned(), lab: None, data: None, facts: 20, json: true };
-    let replayed = command.replay().unwrap_or_else(|why| panic!("{what}: {why}: {link}"));
+    command.replay().unwrap_or_else(|why| panic!("{what}: {why}: {link}"))
+}
+
+fn assert_digest(what: &str, link: &str, digest: &str) {
+    let replayed = replay(what, link);
     let json = replayed.json();
     let corrected = CORRECTED.iter().find(|(wrong, _)| *wrong == digest).map(|(_, right)| *right);
     assert_eq!(json["digest"], corrected.unwrap_or(digest), "{what}: {link}");
@@ -70,7 +79,38 @@ fn replay_files(folder: &str) -> usize {
 
 #[test]
 fn links_show_the_same_runs() {
-    assert_eq!(replay_links(|lab| !["own-protocol", labs::on_call::SLUG].contains(&lab)), 635);
+    assert_eq!(replay_links(|lab| !["own-protocol", labs::on_call::SLUG].contains(&lab)), 768);
+}
+
+/// The numbers of a sentence, and the values that it quotes.
+fn values(sentence: &str) -> Vec<&str> {
+    let numbers = sentence.split(|sign: char| !sign.is_ascii_digit() && !".,".contains(sign));
+    let quoted = sentence.split(['“', '”']).skip(1).step_by(2);
+    let numbers = numbers.map(|number| number.trim_matches(['.', ',']));
+    numbers.chain(quoted).filter(|value| !value.is_empty()).collect()
+}
+
+#[test]
+fn the_steps_of_play_have_the_same_outcomes() {
+    let (links, sentences) = (rows("2a204147/links.tsv"), rows("2a204147/sentences.tsv"));
+    assert_eq!([links.len(), sentences.len()], [133; 2]);
+    for (link, row) in links.iter().zip(&sentences) {
+        let [lab, preset, sentence, tone] = &row[..] else { panic!("{row:?}") };
+        assert_eq!(link[..2], row[..2]);
+        let Replayed { entry, run, .. } = replay(preset, &link[2]);
+        let outcome = (Steps::of(entry).unwrap().outcome)(run.machine()).unwrap();
+        let what = format!("{lab}, {preset}: “{}” was “{sentence}”", outcome.text);
+        assert!(outcome.is_final, "{what}");
+        let shown = match outcome.tone {
+            Tone::Plain => "plain",
+            Tone::Ok => "ok",
+            Tone::Wait | Tone::Lock => "wait",
+            Tone::Lost => "lost",
+        };
+        assert_eq!(shown, tone, "{what}");
+        let present = values(&outcome.text);
+        assert!(values(sentence).iter().all(|value| present.contains(value)), "{what}");
+    }
 }
 
 #[test]
