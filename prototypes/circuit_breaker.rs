@@ -36,7 +36,7 @@ pub struct Breaker {
 }
 
 impl Breaker {
-    /// Opens after `threshold` failures in a row. Make `cooldown` longer than a call's timeout.
+    /// Opens after `threshold` failures in a row. Then one probe passes in each `cooldown`.
     pub fn new(threshold: u32, cooldown: u64) -> Breaker {
         Breaker { threshold, cooldown, state: State::Closed, since: 0, failures: 0, generation: 0 }
     }
@@ -47,7 +47,7 @@ impl Breaker {
             if now.saturating_sub(self.since) < self.cooldown {
                 return None;
             }
-            // This call is the probe. It also replaces a probe that never reported.
+            // This call is the probe. An earlier probe may be lost, or only slow: both count.
             self.enter(State::HalfOpen, now);
         }
         Some(Permit(self.generation))
@@ -74,10 +74,10 @@ impl Breaker {
     }
 
     fn enter(&mut self, state: State, now: u64) {
+        self.generation += u64::from(state != self.state);
         self.state = state;
         self.since = now;
         self.failures = 0;
-        self.generation += 1;
     }
 }
 

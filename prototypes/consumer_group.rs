@@ -6,6 +6,7 @@
 //!
 //! Run: `cargo run -p prototypes --bin consumer_group`
 //! Left out: disks, retention, replication, a producer's resends, adding partitions, and leaving.
+//! Kafka's `poll` advances a position. Here it returns the same messages until they are committed.
 //! A rebalance here waits for no commit, so the batches that are under way are repeated.
 //! Full version: `crates/chapters/traffic/src/consumer_groups/rules.rs`
 
@@ -107,13 +108,21 @@ impl Group {
     }
 
     /// One turn of a consumer's loop. A message can come again, so `work` must be idempotent.
-    pub fn consume(&mut self, topic: &Topic, member: u64, mut work: impl FnMut(&str)) {
+    pub fn consume(
+        &mut self,
+        topic: &Topic,
+        member: u64,
+        now: u64,
+        mut work: impl FnMut(&str),
+    ) -> Result<(), &'static str> {
+        if !self.heartbeat(member, now) {
+            return Err("the session has timed out: join again");
+        }
         for batch in self.poll(topic, member, 500) {
             batch.messages.iter().for_each(|message| work(message));
-            if self.commit(&batch).is_err() {
-                return;
-            }
+            self.commit(&batch)?;
         }
+        Ok(())
     }
 }
 
@@ -148,7 +157,7 @@ fn crash(topic: &Topic, commits_first: bool) {
     for now in [3_000, SESSION_TIMEOUT] {
         billing.heartbeat(survivor, now);
         billing.expire(now);
-        billing.consume(topic, survivor, |message| charged.push(message.to_string()));
+        billing.consume(topic, survivor, now, |message| charged.push(message.to_string())).unwrap();
         let partitions: Vec<_> = billing.assignment(topic, survivor).collect();
         println!("  at {:2} s, C{survivor} reads {partitions:?}. Charged: {charged:?}", now / 1000);
     }
@@ -167,7 +176,7 @@ fn main() {
     let mut audit = Group::default();
     for member in [(); 4].map(|()| audit.join(0)) {
         let mut read = Vec::new();
-        audit.consume(&topic, member, |message| read.push(message.to_string()));
+        audit.consume(&topic, member, 0, |message| read.push(message.to_string())).unwrap();
         let partitions: Vec<_> = audit.assignment(&topic, member).collect();
         println!("  C{member} has the partitions {partitions:?}, and reads {read:?}");
     }

@@ -2,18 +2,21 @@
 //!
 //! A database appends each transaction to a file as one record, and syncs the file. Only then does it
 //! change its data and confirm. After a crash it replays the records. A checksum reveals a torn
-//! record: one that was only partly written.
+//! record: one that was only partly written. Other damage is an error, and changes no byte.
 //!
 //! Run: `cargo run -p prototypes --bin write_ahead_log`
-//! Left out: data pages, checkpoints, undo, group commit, and a lock against a second writer.
-//! Damage can look like a torn end, as in the length of an old record, or in a foreign file.
-//! Then everything from there on is cut off, confirmed commits included.
+//! Left out: data pages, checkpoints, undo, group commit, and a second copy of the log.
+//! Only such a copy could show that a disk has wiped out the whole end of the file.
 //! Full version: `crates/chapters/databases/src/write_ahead_log/recovery.rs`
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::path::Path;
+
+/// The first and the last bytes of a log. At the start they tell it from other files. At the end
+/// they show that the last record was synced, and so cannot be torn.
+const MAGIC: &[u8] = b"\x89WAL\r\n\x1a\n";
 
 /// The checksum CRC-32.
 pub fn crc32(bytes: &[u8]) -> u32 {
@@ -36,11 +39,23 @@ fn decode(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
     is_intact.then_some((payload, rest))
 }
 
-/// Whether an intact record follows the first one. Only the last record of a log can be torn.
-fn has_successor(bytes: &[u8]) -> bool {
-    let header = bytes.get(4..).and_then(|body| body.split_first_chunk::<8>());
-    let Some((length, rest)) = header else { return false };
-    rest.get(u64::from_le_bytes(*length) as usize..).and_then(decode).is_some()
+/// The payloads of a log, and the offset at which the last of them ends.
+fn replay(bytes: &[u8]) -> io::Result<(Vec<Vec<u8>>, usize)> {
+    let (mut payloads, mut rest) = (Vec::new(), bytes.strip_prefix(MAGIC).unwrap_or(bytes));
+    while let Some((payload, after)) = decode(rest) {
+        payloads.push(payload.to_vec());
+        rest = after;
+    }
+    // A log begins with the magic number or with a record, unless a crash tore its creation.
+    let end = bytes.len() - rest.len();
+    if end == 0 && !MAGIC.starts_with(bytes) {
+        return Err(io::Error::other("this file is no log, or its start is damaged"));
+    }
+    // Nothing intact follows a torn record. Its length may be damaged, so try every offset.
+    if (1..rest.len()).any(|at| rest[at..].starts_with(MAGIC) || decode(&rest[at..]).is_some()) {
+        return Err(io::Error::other(format!("the record at byte {end} is damaged: use a backup")));
+    }
+    Ok((payloads, end))
 }
 
 /// A file of records that grows at its end.
@@ -54,22 +69,19 @@ impl Log {
     pub fn open(path: &Path) -> io::Result<(Log, Vec<Vec<u8>>)> {
         let mut file =
             File::options().read(true).write(true).create(true).truncate(false).open(path)?;
+        // A second writer would overwrite the first one's records.
+        file.try_lock().map_err(|why| io::Error::other(format!("cannot lock the log: {why}")))?;
         let mut bytes = Vec::new();
         file.read_to_end(&mut bytes)?;
-        let (mut payloads, mut rest) = (Vec::new(), &bytes[..]);
-        while let Some((payload, after)) = decode(rest) {
-            payloads.push(payload.to_vec());
-            rest = after;
-        }
-        if has_successor(rest) {
-            return Err(io::Error::other(
-                "an old record is damaged: restore the log from a backup",
-            ));
-        }
+        let (payloads, end) = replay(&bytes)?;
         // Cut off the torn end. The next replay would stop there, and miss all later commits.
-        file.set_len((bytes.len() - rest.len()) as u64)?;
+        file.set_len(end as u64)?;
         file.seek(SeekFrom::End(0))?;
+        if end == 0 {
+            file.write_all(MAGIC)?;
+        }
         file.sync_all()?;
+        seal(&mut file)?;
         if cfg!(unix) {
             // The name of a new file is durable only after its folder is synced.
             File::open(path.canonicalize()?.with_file_name(""))?.sync_all()?;
@@ -86,14 +98,20 @@ impl Log {
         self.has_failed = true;
         self.file.write_all(&encode(payload))?;
         self.file.sync_all()?;
+        seal(&mut self.file)?;
         self.has_failed = false;
         Ok(())
     }
 }
 
+/// Ends the synced records with the magic number. The next record overwrites it.
+fn seal(file: &mut File) -> io::Result<()> {
+    file.write_all(MAGIC)?;
+    file.seek_relative(-(MAGIC.len() as i64))
+}
+
 /// Starts a bank from its log. A record holds new balances, so a second replay does no harm.
 fn restart(path: &Path) -> io::Result<Log> {
-    let before = fs::metadata(path)?.len();
     let (log, payloads) = Log::open(path)?;
     let mut balances = BTreeMap::new();
     for payload in &payloads {
@@ -102,9 +120,8 @@ fn restart(path: &Path) -> io::Result<Log> {
             balances.insert(name.to_string(), balance.parse().map_err(io::Error::other)?);
         }
     }
-    let (torn, total) = (before - fs::metadata(path)?.len(), balances.values().sum::<i64>());
-    println!("  restart: {} records replayed, {torn} torn bytes cut off", payloads.len());
-    println!("    {balances:?}, total {total}");
+    println!("  restart: {} records replayed", payloads.len());
+    println!("    {balances:?}, total {}", balances.values().sum::<i64>());
     Ok(log)
 }
 

@@ -64,7 +64,7 @@ const PROGRAMS: &[(&str, &[&str])] = &[
     ),
     (
         env!("CARGO_BIN_EXE_write_ahead_log"),
-        &["\"Bob\": 110}, total 190", "2 records replayed, 23 torn bytes cut off"],
+        &["\"Bob\": 110}, total 190", "restart: 2 records replayed"],
     ),
     (
         env!("CARGO_BIN_EXE_quorum"),

@@ -20,6 +20,11 @@ mod prototype;
 
 const LAB: Driver<WriteAheadLog> = Driver::NEW;
 
+/// The bytes before a record's payload, and those after the last record.
+const HEADER: usize = 12;
+const SEAL: usize = 8;
+const COMMITS: [&[u8]; 4] = [b"first", b"", &[0; 20], b"the last"];
+
 /// A file that is removed also if its test fails.
 struct Scratch(PathBuf);
 
@@ -30,16 +35,31 @@ impl Scratch {
         Scratch(path)
     }
 
-    /// Appends a record, and lets a crash damage its bytes. Returns whether they are unchanged.
+    /// Appends a record, and lets a crash during the fsync damage its bytes. Returns whether they are unchanged.
     fn append(&self, payload: &[u8], damage: impl FnOnce(&mut Vec<u8>)) -> bool {
-        let (mut log, _) = Log::open(&self.0).unwrap();
-        let start = fs::read(&self.0).unwrap().len();
-        log.append(payload).unwrap();
-        let whole = fs::read(&self.0).unwrap();
-        let mut record = whole[start..].to_vec();
+        let whole = self.commit(&[payload]);
+        let end = whole.len() - SEAL;
+        let start = end - HEADER - payload.len();
+        let mut record = whole[start..end].to_vec();
         damage(&mut record);
         fs::write(&self.0, [&whole[..start], &record].concat()).unwrap();
-        record.starts_with(&whole[start..])
+        record.starts_with(&whole[start..end])
+    }
+
+    /// Commits records, and returns the whole file.
+    fn commit(&self, payloads: &[&[u8]]) -> Vec<u8> {
+        let (mut log, _) = Log::open(&self.0).unwrap();
+        payloads.iter().for_each(|payload| log.append(payload).unwrap());
+        drop(log);
+        fs::read(&self.0).unwrap()
+    }
+
+    /// The payloads of a file with these bytes. A file that is refused must stay as it is.
+    fn open(&self, bytes: &[u8]) -> Option<Vec<Vec<u8>>> {
+        fs::write(&self.0, bytes).unwrap();
+        let payloads = Log::open(&self.0).ok().map(|(_, payloads)| payloads);
+        assert!(payloads.is_some() || fs::read(&self.0).unwrap() == bytes);
+        payloads
     }
 
     fn replay(&self) -> Vec<Vec<u8>> {
@@ -99,17 +119,74 @@ fn a_power_cut_during_the_fsync_ends_as_in_the_lab() {
 }
 
 #[test]
-fn a_damaged_old_record_is_an_error_and_the_later_commits_stay_in_the_file() {
-    let file = Scratch::new("old-record");
-    file.append(b"first", |_| {});
-    file.append(b"second", |_| {});
-    let whole = fs::read(&file.0).unwrap();
-    // The checksum and the payload of the first record.
-    for at in (0..4).chain(12..17) {
+fn no_damaged_byte_loses_a_commit() {
+    let file = Scratch::new("each-byte");
+    let whole = file.commit(&COMMITS);
+    for at in 0..whole.len() {
+        let flipped = (0..8).map(|bit| whole[at] ^ (1 << bit));
+        for byte in flipped.chain([0, 255]).filter(|byte| *byte != whole[at]) {
+            let mut damaged = whole.clone();
+            damaged[at] = byte;
+            match file.open(&damaged) {
+                Some(payloads) => assert_eq!(payloads, COMMITS, "byte {at}"),
+                None => assert!(at < whole.len() - SEAL, "a torn seal is no error"),
+            }
+        }
+    }
+}
+
+#[test]
+fn a_wiped_sector_is_an_error_also_in_a_log_with_a_torn_end() {
+    let file = Scratch::new("sector");
+    let whole = file.commit(&[&[7; 100][..]; 20]);
+    for (sector, fill) in (0..4).flat_map(|sector| [(sector, 0), (sector, 255)]) {
         let mut damaged = whole.clone();
+        damaged[512 * sector..][..512].fill(fill);
+        assert_eq!(file.open(&damaged), None, "sector {sector}");
+        assert!(sector == 3 || file.open(&damaged[..whole.len() - 20]).is_none(), "{sector}");
+    }
+}
+
+#[test]
+fn a_log_that_is_torn_at_any_byte_opens_with_its_whole_records() {
+    let file = Scratch::new("each-length");
+    let whole = file.commit(&COMMITS);
+    for length in 0..=whole.len() {
+        let end = |count: usize| SEAL + count * HEADER + COMMITS[..count].concat().len();
+        let count = (1..=COMMITS.len()).filter(|count| end(*count) <= length).count();
+        assert_eq!(file.open(&whole[..length]).unwrap(), COMMITS[..count], "{length} bytes");
+    }
+}
+
+#[test]
+fn a_foreign_file_is_refused() {
+    let file = Scratch::new("foreign");
+    for bytes in [&b"x"[..], b"My notes, which are no log.\n", &[0; 600]] {
+        assert_eq!(file.open(bytes), None);
+    }
+}
+
+#[test]
+fn a_second_writer_is_refused_until_the_first_has_ended() {
+    let file = Scratch::new("two-writers");
+    let (mut first, _) = Log::open(&file.0).unwrap();
+    assert!(Log::open(&file.0).is_err());
+    first.append(b"first").unwrap();
+    drop(first);
+    assert_eq!(file.replay(), [b"first"]);
+}
+
+/// The format of the release 2a204147.
+#[test]
+fn a_log_without_the_magic_number_opens_and_grows() {
+    let released = b"\x0e\x88\x48\x77\x03\0\0\0\0\0\0\0one\x99\x84\xee\x1c\x03\0\0\0\0\0\0\0two";
+    let file = Scratch::new("released");
+    assert_eq!(file.open(released).unwrap(), [b"one", b"two"]);
+    file.commit(&[b"new"]);
+    assert_eq!(file.replay(), [b"one", b"two", b"new"]);
+    for at in 0..HEADER + 3 {
+        let mut damaged = *released;
         damaged[at] ^= 1;
-        fs::write(&file.0, &damaged).unwrap();
-        assert!(Log::open(&file.0).is_err(), "byte {at}");
-        assert_eq!(fs::read(&file.0).unwrap(), damaged, "byte {at}");
+        assert_eq!(file.open(&damaged), None, "byte {at}");
     }
 }

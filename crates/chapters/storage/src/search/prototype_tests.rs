@@ -12,7 +12,9 @@ mod prototype;
 use kernel::rng::{below, keyed};
 use prototype::Index;
 use std::collections::{BTreeMap, BTreeSet};
-use text_index::{Ascii, Buffer, Form, Formula, Query, Ranking, Search, Segment};
+use text_index::{
+    Analyzer, Ascii, Buffer, Form, Formula, Query, Ranking, Search, Segment, Unicode,
+};
 
 const WORDS: [&str; 7] = ["soup", "Soup", "THAI", "noodle", "rice", "42", "curry"];
 
@@ -60,4 +62,26 @@ fn both_find_the_same_documents_with_the_same_scores() {
         assert!(plain.search(" ,").is_empty() && plain.search("soup pizza").is_empty());
     }
     assert!(hits > 500, "only {hits} hits were compared");
+}
+
+#[test]
+fn both_keep_a_word_with_combining_marks_whole() {
+    for text in [
+        "हिन्दी भाषा। क़िला, नमस्ते॥",
+        "தமிழ் நாடு",
+        "বাংলা বিদ্যালয়",
+        "ಕನ್ನಡ తెలుగు മലയാളം",
+        "ශ්\u{200d}රී ලංකා",
+        "می\u{200c}خواهم، کتاب؟",
+        "בְּרֵאשִׁ֖ית בָּרָ֣א",
+        "моло\u{301}ко—хлеб",
+        "ẹ\u{301}kọ\u{301} soup🍜rice ❤\u{fe0f}tea",
+    ] {
+        let mut words = Vec::new();
+        Unicode(Form::AsWritten).analyze(text, &mut |_, at| words.push(&text[at]));
+        assert_eq!(prototype::analyze(text), words, "{text}");
+    }
+    let mut index = Index::default();
+    index.add(1, "हिन्दी");
+    assert_eq!([index.search("हिन्दी").len(), index.search("दी").len()], [1, 0]);
 }

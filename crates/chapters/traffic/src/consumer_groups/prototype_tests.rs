@@ -72,9 +72,27 @@ fn a_crash_repeats_or_skips_the_same_message_as_in_the_lab() {
         }
         group.heartbeat(survivor, u64::MAX);
         group.expire(u64::MAX);
-        group.consume(&topic, survivor, |message| done.push(message.to_owned()));
+        group.consume(&topic, survivor, u64::MAX, |message| done.push(message.to_owned())).unwrap();
         assert_eq!(done, processed(&run));
     }
+}
+
+#[test]
+fn a_loop_of_turns_stays_in_its_group_and_a_removed_member_gets_an_error() {
+    let (mut topic, mut group, mut count) = (Topic::new(3), Group::default(), 0);
+    let member = group.join(0);
+    for now in (0..120_000).step_by(1_000) {
+        topic.publish("ann", "order");
+        group.expire(now);
+        group.consume(&topic, member, now, |_| count += 1).unwrap();
+    }
+    assert_eq!(count, 120);
+    topic.publish("ann", "order");
+    group.expire(200_000);
+    assert!(group.consume(&topic, member, 200_000, |_| count += 1).is_err());
+    let member = group.join(200_000);
+    group.consume(&topic, member, 200_000, |_| count += 1).unwrap();
+    assert_eq!(count, 121);
 }
 
 /// Fails unless a message is a repetition, or the next one of its key.
@@ -120,7 +138,7 @@ fn paused_members_and_late_commits_skip_nothing_and_keep_each_keys_order() {
         }
         group.expire(u64::MAX);
         let last = group.join(u64::MAX);
-        group.consume(&topic, last, |message| process(&mut done, message));
+        group.consume(&topic, last, u64::MAX, |message| process(&mut done, message)).unwrap();
         assert_eq!(done, published, "{seed}");
         assert!(batches.iter().all(|batch| group.commit(batch).is_err()));
         assert!(group.poll(&topic, last, usize::MAX).iter().all(|batch| batch.messages.is_empty()));

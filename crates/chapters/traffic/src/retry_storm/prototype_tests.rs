@@ -59,3 +59,18 @@ fn a_lost_probe_is_replaced_and_late_failures_do_not_count() {
     breaker.report(slow, false, 230);
     assert_eq!(breaker.state(), State::Closed);
 }
+
+#[test]
+fn the_first_success_closes_it_however_slow_the_probes_are() {
+    for latency in [1, 99, 100, 101, 120, 250, 1_000] {
+        let (mut breaker, mut calls) = (prototype::Breaker::new(1, 100), Vec::new());
+        let first = breaker.admit(0).unwrap();
+        breaker.report(first, false, 0);
+        for now in 0..100 + latency {
+            calls.extend(breaker.admit(now));
+        }
+        assert_eq!(calls.len() as u64, latency.div_ceil(100), "one probe in each cooldown");
+        breaker.report(calls.remove(0), true, 100 + latency);
+        assert_eq!(breaker.state(), State::Closed, "{latency}");
+    }
+}
