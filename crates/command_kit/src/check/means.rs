@@ -12,8 +12,9 @@ use kernel::check::Memory;
 use lab_kit::check::findings::Findings;
 use lab_kit::check::job::Job;
 use lab_kit::check::words;
-use sysinfo::{ProcessRefreshKind, ProcessesToUpdate, System};
+use sysinfo::{Process, ProcessRefreshKind, ProcessesToUpdate, System};
 
+use super::ulimit::ALLOWED;
 use crate::program::warn;
 use crate::recipe::DataFile;
 use crate::status_line::StatusLine;
@@ -36,7 +37,7 @@ pub struct Means {
     pub limit: Option<u64>,
 
     /// Stop when the program uses this much memory, as in 512MiB or 8GB. The default is 2GiB, or half
-    /// of the available memory if that is less.
+    /// of the available memory if that is less. `ulimit -v` and `ulimit -d` can lower any SIZE.
     #[arg(long, value_name = "SIZE", value_parser = bytes)]
     pub memory: Option<u64>,
 
@@ -55,7 +56,7 @@ impl Means {
     /// The number of threads.
     pub fn threads(&self) -> usize {
         let cores = || std::thread::available_parallelism().map_or(1, NonZero::get);
-        self.threads.map_or_else(cores, usize::from)
+        self.threads.map_or_else(cores, usize::from).min(ALLOWED.threads())
     }
 
     /// Searches to the end. For a person who reads along, it says early that the limit will not do.
@@ -63,8 +64,9 @@ impl Means {
         static DEFAULT: LazyLock<u64> =
             LazyLock::new(|| available().map_or(MEMORY, |bytes| MEMORY.min(bytes / 2)));
         let threads = self.threads();
+        let memory = self.memory.unwrap_or(*DEFAULT).min(ALLOWED.memory(threads));
         let mut job = job
-            .within(Memory { limit: self.memory.unwrap_or(*DEFAULT), used })
+            .within(Memory { limit: memory, used })
             .on_threads(threads, move || data.as_ref()?.parse().ok());
         let (began, limit) = (Instant::now(), self.states());
         let elapsed = || u32::try_from(began.elapsed().as_millis()).unwrap_or(u32::MAX);
@@ -108,7 +110,7 @@ fn used() -> u64 {
     }
     READING.with_borrow_mut(|(system, stale_at, bytes)| {
         if Instant::now() >= *stale_at {
-            *bytes = system.as_mut().and_then(resident).unwrap_or(*bytes);
+            *bytes = system.as_mut().and_then(own_process).map_or(*bytes, Process::memory);
             *stale_at = Instant::now() + FRESH;
             PEAK.fetch_max(*bytes, Ordering::Relaxed);
         }
@@ -116,11 +118,12 @@ fn used() -> u64 {
     })
 }
 
-fn resident(system: &mut System) -> Option<u64> {
+/// This process, with a fresh reading of its memory.
+pub(super) fn own_process(system: &mut System) -> Option<&Process> {
     let pid = sysinfo::get_current_pid().ok()?;
     let memory = ProcessRefreshKind::nothing().without_tasks().with_memory();
     let _ = system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, memory);
-    Some(system.process(pid)?.memory())
+    system.process(pid)
 }
 
 /// The memory that is left on the machine, and at most what a container allows.

@@ -5,6 +5,7 @@ pub mod means;
 mod report;
 pub mod rests_on;
 mod trace;
+mod ulimit;
 
 use std::process::ExitCode;
 

@@ -97,6 +97,22 @@ fn a_search_stops_at_its_limit_of_memory() {
     }
 }
 
+#[cfg(target_os = "linux")]
+#[test]
+fn a_search_stops_with_its_result_under_a_ulimit() {
+    for (ulimit, options) in [("-v 400000", "--threads 64"), ("-d 150000", "--memory 8GiB")] {
+        let line =
+            format!("ulimit {ulimit}; exec \"$0\" check cdn --limit 150000 --json {options}");
+        let mut shell = std::process::Command::new("sh");
+        let output = shell.args(["-c", &line, env!("CARGO_BIN_EXE_faultline")]).output().unwrap();
+        let done = super::Done::from(output);
+        assert_eq!(done.code, Some(2), "{ulimit}: {}", done.err);
+        let json = done.json();
+        assert!(json["end_why"].as_str().unwrap().starts_with("the memory limit of"), "{json}");
+        assert!(json["distinct"].as_u64() > Some(500), "{json}");
+    }
+}
+
 /// The first state of the full system has 65,536 successors.
 #[test]
 fn the_small_system_is_searched_unless_options_describe_another() {
