@@ -39,6 +39,10 @@ test("two CSV files are compared, whatever their order and encoding", async () =
   await panel.getByRole("group", { name: "Ignore columns" }).getByLabel("at").check();
   await panel.getByText("Rows: 0 changed").waitFor();
   await panel.getByRole("cell", { name: "line 4, duplicate key: id “7”, count “4”" }).waitFor();
+  await load("A", "1,apple,3\n2,pear,4\n");
+  await load("B", "1,apple,9\n2,pear,4\n");
+  await panel.getByText('The files differ in their columns. Not compared: "3" (only in A), "9" (only in B).').waitFor();
+  assert.equal(await panel.getByRole("img", { name: "The tree of hashes" }).count(), 0);
   await load("B", "PK\x03\x04");
   await panel.getByText(/B\.csv: .* save it as CSV/).waitFor();
   assert.deepEqual(complaints, []);

@@ -135,6 +135,12 @@ impl<'a> File<'a> {
         self.table.rows().filter(is_taken).map(hashes).collect()
     }
 
+    /// The quoted names of the columns that the other file lacks.
+    pub fn own_columns(&self) -> Vec<String> {
+        let own = (0..self.columns.len()).filter(|at| !self.shared.contains(at));
+        own.map(|at| quoted(&self.columns[at].0)).collect()
+    }
+
     /// How it was read, what was left out, and whether its `rows` have duplicate keys.
     pub fn notes(&self, rows: &[Hashed]) -> Vec<String> {
         let (name, width) = (self.name, self.columns.len());
@@ -146,10 +152,8 @@ impl<'a> File<'a> {
         let said = Some(self.table.said()).filter(|said| !said.is_empty());
         let said = said.unwrap_or_else(|| "one column".to_owned());
         let mut notes = vec![format!("{name}: {said}{mark}. {}", self.table.tally())];
-        let own =
-            (0..width).filter(|at| !self.shared.contains(at)).map(|at| quoted(&self.columns[at].0));
         if self.shared.len() < width {
-            let own = own.collect::<Vec<_>>().join(", ");
+            let own = self.own_columns().join(", ");
             notes.push(format!("Columns only in {name}, not compared: {own}."));
         }
         if let Some([a, b]) = rows.windows(2).find(|two| two[0].0 == two[1].0) {

@@ -38,6 +38,8 @@ pub struct Report {
     pub key: usize,
     /// All columns of the key.
     pub(super) keys: Vec<usize>,
+    /// The names of the columns that were not compared: those only in A, those only in B, and the ignored ones.
+    pub(super) left_out: [Vec<String>; 3],
     /// How many rows are changed, only in A, and only in B.
     pub counts: [u32; 3],
     /// The number of rows only in A, and only in B, that duplicate a key which both files have.
@@ -52,6 +54,43 @@ pub struct Report {
     pub(super) top: Vec<Vec<u32>>,
     /// How many rows differ below each node of the last of these levels.
     pub(super) below: Vec<u32>,
+}
+
+#[cfg(any(feature = "view", test))]
+impl Report {
+    /// The result in a sentence or two. It calls the files equal only if every column was compared.
+    pub(super) fn headline(&self) -> String {
+        let kinds = ["only in A", "only in B", "ignored"];
+        let left_out = self.left_out.iter().zip(kinds).filter(|(names, _)| !names.is_empty());
+        let left_out = Vec::from_iter(left_out.map(|(names, kind)| match &names[..] {
+            [first, _, _, _, ..] => format!("{first} and {} more ({kind})", names.len() - 1),
+            _ => format!("{} ({kind})", numbers::list(names)),
+        }))
+        .join(", ");
+        let [only_a, only_b, _] = self.left_out.each_ref().map(|names| !names.is_empty());
+        let rows = match (self.counts == [0; 3], left_out.is_empty()) {
+            (true, true) => return "The roots are equal: all rows agree in every column.".into(),
+            (false, true) => return self.differences(),
+            (true, false) => "The other columns show no difference.".to_owned(),
+            (false, false) => self.differences(),
+        };
+        let lead = if only_a || only_b { "The files differ in their columns. " } else { "" };
+        format!("{lead}Not compared: {left_out}. {rows}")
+    }
+
+    fn differences(&self) -> String {
+        let ([changed, a, b], [twice_a, twice_b]) = (self.counts, self.duplicates);
+        let [changed, a, b] = [changed, a - twice_a, b - twice_b].map(numbers::count);
+        let [compared, all] = self.hashes.map(numbers::count);
+        let duplicates = [(twice_a, "A"), (twice_b, "B")].map(|(count, file)| match count {
+            0 => String::new(),
+            _ => format!(", {} with a duplicate key in {file}", numbers::count(count)),
+        });
+        format!(
+            "Rows: {changed} changed, {a} only in A, {b} only in B{}. Found with {compared} of {all} hashes.",
+            duplicates.concat()
+        )
+    }
 }
 
 /// Compares two files, each a name and bytes. `key` is a place in [`Report::columns`]. Without it, the key is the
@@ -94,7 +133,14 @@ pub(super) fn compare_tables(
     }
     let Matching { key, compared, rows, note } = Matching::of([&a, &b], options, &report.columns)?;
     (report.key, report.keys) = (key[0], key);
+    let ignored = (0..report.columns.len()).filter(|at| !compared.contains(at));
+    report.left_out =
+        [a.own_columns(), b.own_columns(), ignored.map(|at| quoted(&report.columns[at])).collect()];
     report.notes = [a.notes(&rows[0]), b.notes(&rows[1]), Vec::from_iter(note)].concat();
+    if report.left_out[..2].iter().all(|names| !names.is_empty()) {
+        let hint = "Columns are matched by the names in the first row. If that row is data, choose “First row: data” for both files.";
+        report.notes.push(hint.into());
+    }
     let pairs = descend(&rows, &mut report);
     if 2 * (report.counts[0] + report.counts[1].min(report.counts[2])) as usize > rows[0].len() {
         let hint = "Most rows differ. Check the key, and how both files write numbers and dates.";

@@ -32,6 +32,26 @@ fn order_and_spelling_of_a_file_make_no_difference() {
 }
 
 #[test]
+fn files_are_called_equal_only_if_every_column_was_compared() {
+    let headline = |a: &str, b: &str| against(a, b.as_bytes()).unwrap().headline();
+    assert_eq!(headline(STOCK, STOCK), "The roots are equal: all rows agree in every column.");
+    assert_eq!(
+        headline("1,apple,3\n2,pear,4\n3,fig,5", "1,apple,9\n2,pear,4\n3,fig,6"),
+        "The files differ in their columns. Not compared: \"3\" (only in A), \"9\" (only in B). \
+         The other columns show no difference."
+    );
+    for b in ["id,cost\n1,9", "id\n1", "id,price,tax\n1,3,0", "id,cost\n2,3"] {
+        let headline = headline("id,price\n1,3", b);
+        assert!(headline.starts_with("The files differ in their columns. Not compared"), "{b}");
+    }
+    let texts = ["id,at\n1,mon", "id,at\n1,tue"].map(|it| file::text("", it.as_bytes()).unwrap());
+    let tables = texts.each_ref().map(|text| ("", file::table(text, &tables::Choice::default())));
+    let report = compare_tables(tables, &Options { ignored: vec![1], ..Options::default() });
+    let expected = "Not compared: \"at\" (ignored). The other columns show no difference.";
+    assert_eq!(report.unwrap().headline(), expected);
+}
+
+#[test]
 fn duplicate_keys_and_swapped_cells_are_found() {
     let report =
         against("id,x,y\n1,a,b\n1,c,d\n2,e,f\n2,e,f", b"id,x,y\n1,d,c\n1,a,b\n2,e,f\n3").unwrap();

@@ -124,7 +124,7 @@ impl Component for Panel {
             .child(tag!(p).text("Files stay on your machine. Each may have 64 MiB, 2,000,000 lines and 1,000 columns."));
         let (class, status) = match &self.outcome {
             _ if self.worker.is_some() => ("", "Comparing…".to_owned()),
-            Some(Ok(report)) => ("", headline(report)),
+            Some(Ok(report)) => ("", report.headline()),
             Some(Err(why)) => ("error", why.clone()),
             None => ("", "Choose both files.".to_owned()),
         };
@@ -240,23 +240,6 @@ fn sample(side: u32) -> Option<File> {
     File::new_with_str_sequence(&parts, &format!("stock-{}.csv", side + 1)).ok()
 }
 
-fn headline(report: &Report) -> String {
-    let ([changed, a, b], [twice_a, twice_b]) = (report.counts, report.duplicates);
-    if report.counts == [0; 3] {
-        return "The roots are equal: all rows agree in the compared columns.".into();
-    }
-    let [changed, a, b] = [changed, a - twice_a, b - twice_b].map(number);
-    let [compared, all] = report.hashes.map(number);
-    let duplicates = [(twice_a, "A"), (twice_b, "B")].map(|(count, file)| match count {
-        0 => String::new(),
-        _ => format!(", {} with a duplicate key in {file}", number(count)),
-    });
-    format!(
-        "Rows: {changed} changed, {a} only in A, {b} only in B{}. Found with {compared} of {all} hashes.",
-        duplicates.concat()
-    )
-}
-
 /// The top of the trees, with the number of rows that differ below each node.
 fn tree(report: &Report) -> Tag {
     let shape = Shape { depth: report.below.len().max(2).ilog2(), stride: 1 };
@@ -293,8 +276,10 @@ fn details(report: &Report) -> Tag {
     let table =
         tag!(div, class: "differences", role: "region", tabindex: "0", "aria-label": "Differences")
             .child(table);
+    // Equal roots would say that the files are equal.
+    let has_tree = !report.listed.is_empty() || report.left_out.iter().all(Vec::is_empty);
     tag!(div, class: "found")
-        .child(tree(report))
+        .maybe(has_tree.then(|| tree(report)))
         .child(tag!(ul).children(report.notes.iter().map(|note| tag!(li).text(note.clone()))))
         .maybe((!report.listed.is_empty()).then_some(table))
 }
