@@ -37,12 +37,20 @@ pub(super) fn keys() -> PossibleValuesParser {
     PossibleValuesParser::new(STARTERS.iter().map(|(key, _)| key))
 }
 
+/// What an inferred exercise is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Purpose {
+    Verdict,
+    Measurement,
+}
+
 /// Adds the exercise to the parameters. If no option names it, it is inferred from the script, and the line that says
 /// so is returned.
 pub(super) fn choose(
     entry: &Entry,
     named: Option<&str>,
     script: Option<u64>,
+    purpose: Purpose,
     parameters: &mut Vec<String>,
 ) -> anyhow::Result<Option<String>> {
     let given = parameters.iter().rev().find_map(|given| given.strip_prefix("exercise="));
@@ -60,7 +68,7 @@ pub(super) fn choose(
         }
         (Some(key), None, _) => (key, None),
         (None, None, Some(script)) => {
-            let (key, why) = infer(entry, script)?;
+            let (key, why) = infer(entry, script, purpose)?;
             (key, Some(format!("Taking the exercise {key}: {why}. --exercise chooses another.")))
         }
         _ => return Ok(None),
@@ -77,8 +85,12 @@ enum Fit {
     Answers,
 }
 
-/// The exercise that a script was written for, and the reason to think so.
-pub(super) fn infer(entry: &Entry, script: u64) -> anyhow::Result<(&'static str, String)> {
+/// The exercise that a script was written for, and the reason to think so. No verdict may depend on that guess.
+pub(super) fn infer(
+    entry: &Entry,
+    script: u64,
+    purpose: Purpose,
+) -> anyhow::Result<(&'static str, String)> {
     let mut trials = Vec::new();
     for &(key, _) in STARTERS {
         let recipe =
@@ -100,7 +112,14 @@ pub(super) fn infer(entry: &Entry, script: u64) -> anyhow::Result<(&'static str,
     Ok(match trials.iter().skip(unjudged).find(|(.., recipe)| passes(entry, recipe)) {
         Some((key, ..)) => (key, format!("{fits}, and passes this one")),
         None if best == Fit::Answers => {
-            (keys[0], format!("{fits}, and fails {}", keys[1..].join(" and ")))
+            let (first, others) = (keys[0], keys[1..].join(" and "));
+            if purpose == Purpose::Verdict && passes(entry, &trials[0].2) {
+                return Err(bad_input(format!(
+                    "{fits}. It passes {first}, but fails {others}: name its exercise, as in --exercise {}",
+                    keys[1]
+                )));
+            }
+            (first, format!("{fits}, and fails {others}"))
         }
         None => (
             STARTERS[0].0,

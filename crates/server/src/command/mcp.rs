@@ -15,7 +15,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::check::judged;
-use super::exercise::{STARTERS, infer};
+use super::exercise::{Purpose, STARTERS, infer};
 use super::lab_name::find_lab;
 
 const SCRIPTS: Topic = Topic {
@@ -65,7 +65,7 @@ fn check_script(CheckScript { script, exercise, deep }: CheckScript, watch: Watc
     let entry = find_lab("own-protocol")?;
     let key = match &exercise {
         Some(key) => key.as_str(),
-        None => infer(entry, script)?.0,
+        None => infer(entry, script, Purpose::Verdict)?.0,
     };
     let recipe =
         Recipe { knobs: entry.corrected_defaults(), data: Some(script), ..Recipe::default() };

@@ -256,3 +256,14 @@ fn commands_in_turn_repeat_no_id() {
         assert!(ids.is_sorted_by(|earlier, later| earlier < later), "{layout:?}: {ids:?}");
     }
 }
+
+#[test]
+fn commands_at_the_same_time_repeat_no_id() {
+    let args = ["--own", "41,5,4", "--tick", "20", "--count", "160"];
+    let mut ids = std::thread::scope(|scope| {
+        [(); 4].map(|()| scope.spawn(|| made(&args))).map(|ids| ids.join().unwrap()).concat()
+    });
+    ids.sort_unstable();
+    ids.dedup();
+    assert_eq!(ids.len(), 4 * 160);
+}

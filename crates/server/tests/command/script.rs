@@ -319,6 +319,18 @@ fn a_script_without_an_exercise_is_judged_by_the_one_that_it_answers() {
     }
 }
 
+/// Such a script may as well be a Raft with a bug.
+#[test]
+fn a_script_that_passes_only_the_easier_log_gets_no_verdict_without_its_exercise() {
+    let script =
+        include_bytes!("../../../chapters/own_protocol/scripts/ordered-log/right-buffer.js");
+    refused(
+        &["check", LAB, "--script", "-"],
+        script,
+        "passes ordered-log, but fails replicated-log",
+    );
+}
+
 #[test]
 fn a_named_exercise_overrules_what_the_script_answers() {
     let judged_by = |options: &[&str]| {

@@ -188,8 +188,13 @@ impl Check {
         let script = script::read(entry, self.script.as_deref())?;
         // A preset names its exercise.
         let unassigned = script.filter(|_| self.preset.is_none());
-        let inferred =
-            exercise::choose(entry, self.exercise.as_deref(), unassigned, &mut self.knobs)?;
+        let inferred = exercise::choose(
+            entry,
+            self.exercise.as_deref(),
+            unassigned,
+            exercise::Purpose::Verdict,
+            &mut self.knobs,
+        )?;
         if let Some(line) = inferred.filter(|_| !self.json) {
             print(&format!("{line}\n"))?;
         }

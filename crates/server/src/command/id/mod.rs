@@ -4,7 +4,9 @@ mod decode;
 mod layouts;
 mod report;
 
-use std::io::{self, BufWriter, Write};
+use std::fs::File;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use std::io::{self, BufWriter, IsTerminal, Write};
 use std::process::ExitCode;
 use std::thread;
 use std::time::Duration;
@@ -23,9 +25,9 @@ const PATIENCE: Duration = Duration::from_secs(10);
 /// Make Snowflake ids, one per line, or decode ids.
 ///
 /// A Snowflake id is a 64-bit number made of the time, the number of the worker that makes it, and
-/// a sequence number. By default, one worker makes at most 4,096 ids per millisecond. Two commands
-/// that run at the same time need different --worker numbers, or they may make the same id twice.
-/// Commands that run one after the other do not: each waits for a new tick of the clock.
+/// a sequence number. By default, one worker makes at most 4,096 ids per millisecond. Commands with the
+/// same --worker take turns, and each waits for a new tick of the clock. So they make no id twice.
+/// Each machine needs its own --worker number.
 #[derive(Debug, Args)]
 #[command(args_conflicts_with_subcommands = true)]
 pub struct Id {
@@ -57,6 +59,9 @@ impl Id {
         }
         let layout = self.layout.named()?.unwrap_or(layouts::DEFAULT);
         let generator = Generator::new(layout, self.worker, ClockBack::Wait).map_err(bad_input)?;
+        let _turn = wait_for_turn(&layout, self.worker).inspect_err(|why| {
+            eprintln!("A command that runs at the same time may make the same ids: {why:#}")
+        });
         if self.count > 0 {
             wait_for_new_tick(&layout);
         }
@@ -66,6 +71,31 @@ impl Id {
             made => made.map(|()| ExitCode::SUCCESS),
         }
     }
+}
+
+/// Waits until no other command makes the ids of this worker. The turn ends when the file is closed, also by a kill.
+fn wait_for_turn(layout: &Layout, worker: u64) -> anyhow::Result<File> {
+    let bits = Vec::from_iter(layout.fields().map(|(field, shift)| (field.role, shift)));
+    let ids = BuildHasherDefault::<DefaultHasher>::default().hash_one((
+        layout.epoch_ms,
+        layout.tick_ms,
+        bits,
+    ));
+    let path = std::env::temp_dir().join(format!("faultline-id-{ids:016x}-{worker}.lock"));
+    // Another user's file can only be read, and that is enough for a lock.
+    let file = File::create_new(&path).or_else(|_| File::open(&path));
+    let take = |file: File| {
+        if file.try_lock().is_err() {
+            if io::stderr().is_terminal() {
+                eprintln!(
+                    "Waiting for another command with --worker {worker}, so that no id repeats."
+                );
+            }
+            file.lock()?;
+        }
+        Ok(file)
+    };
+    file.and_then(take).with_context(|| format!("cannot lock {}", path.display()))
 }
 
 /// An earlier command may have used the present tick. Waiting at the start also holds if that command was killed.

@@ -149,8 +149,13 @@ impl Sweep {
         let script = script::read(entry, self.script.as_deref())?;
         // A preset names its exercise.
         let unassigned = script.filter(|_| self.preset.is_none());
-        let inferred =
-            exercise::choose(entry, self.exercise.as_deref(), unassigned, &mut self.knobs)?;
+        let inferred = exercise::choose(
+            entry,
+            self.exercise.as_deref(),
+            unassigned,
+            exercise::Purpose::Measurement,
+            &mut self.knobs,
+        )?;
         match inferred.filter(|_| !self.json) {
             Some(line) if self.csv.is_some() => note(line),
             Some(line) => print(&format!("{line}\n"))?,
