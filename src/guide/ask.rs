@@ -13,8 +13,10 @@ pub enum Ask {
     Pause,
     /// Shows the way to the stop again.
     Again,
-    /// Leaves the story or the task. The run stays.
+    /// Leaves the story, and lets the task wait. The run stays.
     Leave,
+    /// Ends the task. The run stays.
+    EndTask,
     /// Sets the scene of a line of *Try this*.
     Try(usize),
     /// Shows the run without a protection, by the number of its shield.
@@ -33,6 +35,10 @@ pub enum Ask {
     Hint,
     /// Judges the run against the task.
     Judge,
+    /// The form for a task opens.
+    OpenForm,
+    /// A field of that form has changed.
+    EditForm,
     /// Makes a task of the run, or of its text.
     Set(Box<task_form::Form>),
     /// The lab has judged that the run's text solves a challenge, by its key.

@@ -2,7 +2,7 @@
 
 use super::Ask;
 use crate::session::{BY_EVENTS, Handling, Msg, Session};
-use kernel::{Machine, Recipe, Run, Time};
+use kernel::{Machine, Recipe, Run, Time, link};
 use lab_kit::Entry;
 use lab_kit::guide::{Assignment, Directions, Goal, Judging, Practice, Ruling, name_of};
 use std::rc::Rc;
@@ -16,6 +16,9 @@ pub struct Attempt {
     /// The machine at the start, where the task is to change its text.
     pub text_at_start: Option<Box<dyn Machine>>,
     pub stand: Stand,
+    /// The solution as it was on the stage last, and its link.
+    solution: Recipe,
+    pub link: String,
     /// The judgement that was begun last. It goes on only while the stand is [`Stand::Judging`].
     judging: Option<Judging<'static>>,
 }
@@ -50,7 +53,17 @@ impl Attempt {
         let is_on_text = task.with(|it| it.is_on_text(entry));
         let text_at_start = is_on_text.then(|| entry.machine(&start, None).ok()).flatten();
         let (goals, stand) = (goals.into(), Stand::Moving);
-        let mut attempt = Attempt { task, goals, start, text_at_start, stand, judging: None };
+        let solution = entry.begin(link).ok().filter(|_| !link.is_empty());
+        let mut attempt = Attempt {
+            solution: solution.clone().unwrap_or_else(|| start.clone()),
+            link: link.to_owned(),
+            judging: None,
+            task,
+            goals,
+            start,
+            text_at_start,
+            stand,
+        };
         if link.is_empty() {
             attempt.begin(attempt.start.clone(), session);
             if let Some(guess) = attempt.task.challenge.and_then(|it| it.guess) {
@@ -60,7 +73,8 @@ impl Attempt {
             } else {
                 attempt.show_break(session);
             }
-        } else if let Ok(recipe) = entry.begin(link)
+            attempt.keep(session);
+        } else if let Some(recipe) = solution
             && attempt.task.challenge.is_none()
             && !is_on_text
             && attempt.moves(&recipe) > 0
@@ -70,6 +84,33 @@ impl Attempt {
                 (Stand::Judging, Some(attempt.task.judging(entry, &recipe)));
         }
         Some(attempt)
+    }
+
+    /// Takes the run on the stage as the solution.
+    pub fn keep(&mut self, session: &Session) {
+        self.solution = session.run().recipe().clone();
+        self.link = link::write(session.entry().knobs, session.run());
+    }
+
+    /// Whether a recipe is that solution. Of a task on a text, only the text counts.
+    pub fn is_solution(&self, recipe: &Recipe) -> bool {
+        let has_text = self.text_at_start.is_some() && recipe.data.is_some();
+        *recipe == self.solution || has_text && recipe.data == self.solution.data
+    }
+
+    /// Takes a change of the solution that was made on another tab, if the task allows such a change.
+    pub fn adopt(&mut self, session: &Session) {
+        let (start, recipe) = (&self.start, session.run().recipe());
+        let mut knobs = session.entry().knobs.iter().zip(start.knobs.iter().zip(&recipe.knobs));
+        let own = recipe.cues.iter().filter(|cue| cue.step > self.given()).count();
+        let is_allowed = knobs.all(|(knob, (was, is))| was == is || self.allows_knob(knob.key))
+            && (recipe.seed, recipe.data) == (start.seed, start.data)
+            && recipe.cues.len() - own == start.cues.len()
+            && (own == 0 || self.has_deeds());
+        if is_allowed || self.text_at_start.is_some() {
+            self.stand = Stand::Moving;
+            self.keep(session);
+        }
     }
 
     /// Shows what a repair is to prevent: the step at which it happens, or else the figures of the whole run.

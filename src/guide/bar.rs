@@ -319,7 +319,7 @@ fn next_lab(lab: LabRef, is_embed: bool) -> Option<Tag> {
 }
 
 fn of_task(lab: LabRef, task: &Tasked, is_embed: bool) -> Parts {
-    let leave = |name| (!is_embed).then(|| ask(name, Ask::Leave)).into_iter().collect::<Vec<_>>();
+    let leave = |name| (!is_embed).then(|| ask(name, Ask::EndTask)).into_iter().collect::<Vec<_>>();
     let word = |is_yes| if is_yes { "yes" } else { "no" };
     let (title, said, answers) = match &task.stand {
         Stand::Guessing(question) => (
@@ -356,7 +356,10 @@ fn of_attempt(lab: LabRef, task: &Tasked, mut buttons: Vec<Button>, is_embed: bo
     let replacement = task.nth.filter(|_| !is_embed).and_then(|nth| replacement(lab, nth));
     let reset = ("Reset", Some(Msg::Reset));
     let ruling = if let Stand::Judged(ruling) = &task.stand { Some(ruling) } else { None };
-    if ruling.is_some_and(|it| it.outcome.is_solved()) {
+    let is_solved = ruling.is_some_and(|it| it.outcome.is_solved());
+    let copy = (!is_embed).then(|| ask("Copy your solution", Ask::CopyLink));
+    let mut exits = Vec::from_iter(copy);
+    if is_solved {
         unannounced.extend(task.nth.map(|nth| small("Why: ", challenges[nth].why)));
         unannounced.push(solution_link(is_embed));
         buttons.push(reset);
@@ -364,8 +367,7 @@ fn of_attempt(lab: LabRef, task: &Tasked, mut buttons: Vec<Button>, is_embed: bo
             Some(_) if replacement.is_some() => {}
             Some(Some(next)) => buttons.push(ask("Next", Ask::Task(next.key.to_owned()))),
             Some(None) => unannounced.extend(next_lab(lab, is_embed)),
-            None if is_embed => {}
-            None => buttons.push(ask("Copy your solution", Ask::CopyLink)),
+            None => buttons.append(&mut exits),
         }
     } else {
         unannounced.extend(ruling.and_then(|it| it.missed.clone()).map(|link| {
@@ -381,7 +383,7 @@ fn of_attempt(lab: LabRef, task: &Tasked, mut buttons: Vec<Button>, is_embed: bo
     let has_note =
         (task.has_deeds || task.has_events) && matches!(task.stand, Stand::Moving | Stand::Told(_));
     let title = format!("Moves {}/{}", task.moves.0, task.moves.1);
-    Parts { title, buttons, said: text, unannounced, has_note, ..Parts::default() }
+    Parts { title, buttons, exits, said: text, unannounced, has_note }
 }
 
 /// The link from a challenge to the design problem that is listed in its place.
@@ -402,12 +404,18 @@ fn solution_link(is_embed: bool) -> Tag {
     small("", &[link, " is the link to your solution."].concat())
 }
 
-/// The way back to the list of tasks and the words of a teacher, above a lab's own column.
+fn copy_solution(button: Tag, on: &Callback<Msg>) -> Tag {
+    button.clicked(on_click(on, Msg::Guide(Ask::CopyLink))).text("Copy your solution")
+}
+
+/// The way back to the list of tasks, the solution's link and the words of a teacher, above a lab's own column.
 pub fn way_out(task: &Tasked, on: &Callback<Msg>) -> Html {
-    let leave = on_click(on, Msg::Guide(Ask::Leave));
+    let leave = on_click(on, Msg::Guide(Ask::EndTask));
     let leave = match crate::on_call::origin(task.digest) {
         Some(outage) => tag!(a, class: "way-out", href: outage).text("← Back to the outage"),
-        None => tag!(button, class: "plain way-out").clicked(leave).text("← All challenges"),
+        None => tag!(div, class: "way-out row")
+            .child(tag!(button, class: "plain").clicked(leave).text("← All challenges"))
+            .child(copy_solution(tag!(button, class: "plain"), on)),
     };
     [leave].into_iter().chain(preface(task)).map(Html::from).collect()
 }
@@ -424,16 +432,13 @@ pub fn onwards(lab: LabRef, task: &Tasked, is_embed: bool, on: &Callback<Msg>) -
         let start = on_click(on, Msg::Guide(Ask::Task(next.key.to_owned())));
         Some(tag!(button).clicked(start).text("Next challenge"))
     });
-    let copy =
-        || tag!(button).clicked(on_click(on, Msg::Guide(Ask::CopyLink))).text("Copy your solution");
     if let Some(outage) = crate::on_call::origin(task.digest).filter(|_| !is_embed) {
         let back = tag!(button, class: "go").on_click(move |_| browser::go_to(&outage));
         return tag!(div, class: "board-ways")
             .child(back.text("Back to the outage"))
-            .child(copy())
+            .child(copy_solution(tag!(button), on))
             .into();
     }
-    let next = next.or((task.nth.is_none() && !is_embed).then(copy));
     [solution_link(is_embed)].into_iter().chain(next).map(Html::from).collect()
 }
 

@@ -14,6 +14,7 @@ mod practice;
 mod shown;
 mod task_form;
 pub mod touch;
+mod waiting;
 
 pub use ask::Ask;
 pub use bar::{bar, onwards, story_bar, way_out};
@@ -76,7 +77,11 @@ pub struct Guide {
     was_led: bool,
     damage: Option<Damage>,
     attempt: Option<Attempt>,
-    /// The task that was made of a run last.
+    /// The attempt while the user is on another tab, or the stage shows another run.
+    waiting: Option<Attempt>,
+    /// The property that the form for a task proposes, by its number.
+    proposed: Option<usize>,
+    /// The task that was made last, until its form or its run changes.
     set: Option<Result<Assignment, String>>,
     progress: Progress,
 }
@@ -95,6 +100,8 @@ impl Guide {
             was_led: false,
             damage: None,
             attempt: None,
+            waiting: None,
+            proposed: None,
             set: None,
             progress,
         }
@@ -108,7 +115,9 @@ impl Guide {
         match (part.strip_prefix(STORY), part.strip_prefix(TASK)) {
             (Some("end"), _) => self.show(Mode::Story(stops), session),
             (Some(stop), _) if stop != "off" => self.open_stop(stop, session),
-            (_, Some(code)) => self.attempt = Attempt::open(code, link, session),
+            (_, Some(code)) => {
+                (self.attempt, self.waiting) = (Attempt::open(code, link, session), None)
+            }
             _ => session.follow(link),
         }
     }
@@ -236,6 +245,11 @@ impl Guide {
     pub fn made_task(&self) -> Option<Route> {
         let task = self.set.as_ref()?.as_ref().ok()?;
         Some(Route::lab(self.entry.card.slug).guided([TASK, &task.code].concat()))
+    }
+
+    /// Forgets that task, because its link would not be what the form shows.
+    pub fn drop_made_task(&mut self) {
+        self.set = None;
     }
 
     /// Stops the run while the user reads something else. The way to a stop is skipped.
@@ -368,6 +382,9 @@ impl Guide {
         }
         if *session.run().recipe() != recipe {
             self.leave();
+            if let Some(waiting) = self.waiting.as_mut().filter(|it| it.is_solution(&recipe)) {
+                waiting.adopt(session);
+            }
             self.was_led = false;
             self.damage = (is_break && session.steps().is_none()).then(|| damage(session));
             if was_guided && !session.is_walking() {
@@ -384,6 +401,10 @@ impl Guide {
             (Ask::Again, _) => self.again(session),
             (Ask::Leave, _) => {
                 self.leave();
+                session.resume();
+            }
+            (Ask::EndTask, _) => {
+                self.end_task();
                 session.resume();
             }
             (Ask::Try(nth), _) => {
@@ -405,6 +426,10 @@ impl Guide {
             (Ask::Task(code), _) => self.open(&[TASK, &code].concat(), "", session),
 
             (Ask::Solved(key), _) => self.note_challenge(key),
+            (Ask::OpenForm, _) => {
+                self.proposed = task_form::first_violated(self.entry, session.run().recipe())
+            }
+            (Ask::EditForm, _) => self.drop_made_task(),
             (Ask::Set(form), _) => self.set = Some(form.task(self.entry, session.run().recipe())),
             (ask, Some(attempt)) => {
                 attempt.answer(&ask, session);
@@ -461,9 +486,10 @@ impl Guide {
         }
     }
 
-    /// Ends the story or the task. The run stays.
+    /// Ends the story, and lets the task wait. The run stays.
     pub fn leave(&mut self) {
-        (self.mode, self.plays_on, self.damage, self.attempt) = (Mode::Free, false, None, None);
+        (self.mode, self.plays_on, self.damage, self.set) = (Mode::Free, false, None, None);
+        self.waiting = self.attempt.take().or(self.waiting.take());
     }
 }
 

@@ -24,6 +24,8 @@ pub struct Shown {
     /// What the run itself says: the latest event, a law or a figure; with the class of its tone.
     pub(super) note: (&'static str, String),
     pub(super) damage: Option<Damage>,
+    /// The property that the form for a task proposes.
+    pub(super) proposed: Option<usize>,
     /// Code and words of the task that was made of a run last.
     pub(super) set: Option<Result<(String, String), String>>,
     /// What to look at, once the run is at the stop.
@@ -114,6 +116,7 @@ impl Guide {
                 && self.directions.has_old_captions(),
             note: self.note(look, session, reading).unwrap_or_default(),
             damage: self.damage,
+            proposed: self.proposed,
             set: self.set.clone().map(|set| set.map(words)),
             look,
             task: self.attempt.as_ref().map(|attempt| tasked(attempt, session, reading)),

@@ -5,9 +5,10 @@ use crate::session::{LawRow, Msg};
 use crate::share;
 use crate::shell::browser;
 use crate::shell::route::{Route, TASK};
+use crate::ui::hear::on_click;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::words::{capital, sentence};
-use kernel::{Kind, Recipe, Verdict};
+use kernel::{Kind, Recipe, Time, Verdict};
 use lab_kit::Entry;
 use lab_kit::guide::Assignment;
 use lab_kit::released_names::label;
@@ -54,6 +55,18 @@ impl Form {
     }
 }
 
+/// The property that a run violates first, as far as a task would judge it. The picture may not have come so far.
+pub(super) fn first_violated(entry: &Entry, recipe: &Recipe) -> Option<usize> {
+    let recipe = Some(recipe).filter(|_| entry.document.is_none())?;
+    let steps = Assignment::set(entry, recipe, 0, 1).ok()?.with(|task| task.steps);
+    let mut run = entry.start(recipe.clone()).ok()?;
+    run.advance(Time::END, steps);
+    let violated = run.verdicts().into_iter().enumerate().filter_map(|(nth, verdict)| {
+        if let Verdict::Broken(breach) = verdict { Some((breach.step, nth)) } else { None }
+    });
+    violated.min().map(|(_, nth)| nth)
+}
+
 /// The sheet, and the button that opens it.
 pub(super) fn sheet(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>) -> Tag {
     let about = match lab.document {
@@ -75,26 +88,29 @@ pub(super) fn sheet(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<M
         .child(tag!(button, popovertarget: SHEET).text("Close"));
     let sheet =
         tag!(div, id: SHEET, popover: "auto", role: "dialog", "aria-label": "A task for others")
+            .typed(on.reform(|_| Msg::Guide(Ask::EditForm)))
             .child(tag!(h3, class: "practice-lead").text("A task for others"))
             .child(tag!(p, class: "empty").text(about))
             .child(tag!(label).text("Title").child(title))
             .child(tag!(label).text("Your words to the learners").child(words))
-            .maybe(lab.document.is_none().then(|| rules(lab, laws)))
+            .maybe(lab.document.is_none().then(|| rules(lab, laws, shown.proposed)))
             .child(tag!(footer).child(buttons).child(made(lab, shown)));
-    tag!(section)
-        .child(tag!(button, popovertarget: SHEET).text("Set a task for others"))
-        .child(sheet)
+    let open = tag!(button, popovertarget: SHEET).clicked(on_click(on, Msg::Guide(Ask::OpenForm)));
+    tag!(section).child(open.text("Set a task for others")).child(sheet)
 }
 
-/// The law, the number of moves, and the allowed knobs. A law that the run has broken is chosen.
-fn rules(lab: LabRef, laws: &[LawRow]) -> Tag {
+/// The law, the number of moves, and the allowed knobs.
+fn rules(lab: LabRef, laws: &[LawRow], proposed: Option<usize>) -> Tag {
     // No single run shows that there is no way back.
     let fit = || {
         (0..laws.len()).filter(|&nth| laws[nth].is_listed && laws[nth].kind != Kind::Recoverable)
     };
-    let chosen = fit().min_by_key(|&nth| !matches!(laws[nth].verdict, Verdict::Broken(_)));
+    let chosen = fit().min_by_key(|&nth| Some(nth) != proposed);
+    // A browser reads `selected` only of a new option, so an option's key changes with the proposal.
     let names = fit().map(|nth| {
-        tag!(option, value: nth, selected: Some(nth) == chosen).text(label(laws[nth].name))
+        tag!(option, value: nth, selected: Some(nth) == chosen)
+            .key(format!("{}:{nth}", chosen.unwrap_or_default()))
+            .text(label(laws[nth].name))
     });
     let law = tag!(label).text("Property ").child(tag!(select, id: "task-law").children(names));
     let moves =

@@ -3,7 +3,7 @@
 use super::LabPage;
 use crate::session::Session;
 use crate::shell::browser;
-use crate::shell::route::{QUESTION, Route};
+use crate::shell::route::{QUESTION, Route, with_task};
 use crate::tabs::check::Inquiry;
 use crate::ui::tab_row::Tab;
 use gloo::timers::callback::Timeout;
@@ -159,8 +159,16 @@ impl Address {
 }
 
 impl LabPage {
-    /// The part on the guide and the link that say what is seen. A question needs no link: it has its own settings.
+    /// The part on the guide and the link that say what is seen, and that keep the user's task.
     pub(super) fn seen(&self, session: &Session) -> (String, String) {
+        match self.guide.solution(Some(session).filter(|_| self.is_play_on_stage())) {
+            Some((code, solution)) => with_task(self.in_sight(session), code, solution),
+            None => self.in_sight(session),
+        }
+    }
+
+    /// The same without a task that waits. A question needs no link: it has its own settings.
+    fn in_sight(&self, session: &Session) -> (String, String) {
         let is_measuring_a_question = self.show.tab == Tab::Many
             && (self.address.many.is_empty() || self.address.many.starts_with("question:"));
         let is_searched = self.runs.is_borrowed && self.runs.inquiry == Inquiry::OwnRun;

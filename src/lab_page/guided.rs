@@ -1,14 +1,14 @@
 //! What a user or an address asks goes through the guide, and from there to the session. The tab follows.
 //!
-//! A story shows only on *Story*, and a task only on *Practice*. A user who changes the run of a story or of a
-//! question comes to *Play*.
+//! A story shows only on *Story*, and a task only on *Practice*: on the other tabs it waits. A user who changes the
+//! run of a story or of a question comes to *Play*.
 
 use super::three_steps::Step;
 use super::{LabPage, LabPageProps, sharing};
 use crate::guide::{Ask, Guide, Mode};
 use crate::session::Msg;
 use crate::shell::browser;
-use crate::shell::route::{QUESTION, STORY};
+use crate::shell::route::{QUESTION, STORY, without_task};
 use crate::tabs::check::Inquiry;
 use crate::tabs::lesson;
 use crate::ui::tab_row::Tab;
@@ -72,16 +72,23 @@ impl LabPage {
     /// Shows the run of any address. One that names none opens the story.
     pub(super) fn follow_run(&mut self, ctx: &Context<Self>) {
         let (Ok(session), props) = (&mut self.session, ctx.props()) else { return };
-        let question = props.guide.strip_prefix(QUESTION);
-        let has_no_run = props.embed.is_none() && props.link.is_empty() && props.guide.is_empty();
+        let ((guide, link), task) = without_task(&props.guide, &props.link);
+        match task {
+            Some(code) => self.guide.open_waiting(code, &props.link, session),
+            // The lesson's links to runs do not know the reader's task.
+            None if self.show.tab == Tab::Lesson && props.embed.is_none() => {}
+            None => self.guide.end_task(),
+        }
+        let question = guide.strip_prefix(QUESTION);
+        let has_no_run = props.embed.is_none() && link.is_empty() && guide.is_empty();
         let is_bare = has_no_run && props.many.is_empty() && props.real.is_empty();
         let opens_play = match Tab::of(&props.tab) {
             Some(Tab::Play | Tab::Check | Tab::Practice | Tab::Many) if is_bare => true,
             _ => question.is_some() || has_no_run && props.many.starts_with("question:"),
         };
-        let part = if is_bare && !opens_play { "story=1" } else { &props.guide };
-        self.guide.open(part, &props.link, session);
-        if opens_play && props.link.is_empty() {
+        let part = if is_bare && !opens_play { "story=1" } else { guide };
+        self.guide.open(part, &link, session);
+        if opens_play && link.is_empty() {
             session.open_play();
         }
         self.take_over_stage();
@@ -127,7 +134,7 @@ impl LabPage {
     /// Opens *Check* on the question of the address. An address with a run has the form for that run.
     fn follow_question(&mut self, ctx: &Context<Self>) {
         let LabPageProps { lab, link, guide, .. } = ctx.props();
-        let questions = lab.questions.check;
+        let (((guide, link), _), questions) = (without_task(guide, link), lab.questions.check);
         self.open(Tab::Check);
         match guide.strip_prefix(QUESTION) {
             Some(key) => {
@@ -144,12 +151,23 @@ impl LabPage {
     pub(super) fn choose(&mut self, ctx: &Context<Self>, tab: Tab) {
         let Ok(session) = &self.session else { return };
         let is_left = self.guide.is_left_by(&Msg::Guide(Ask::Stop(0)), session);
-        let leaves_task = tab == Tab::Play && self.guide.text_at_start().is_some();
+        let leaves_task = tab == Tab::Play && self.guide.is_in_task();
         if (tab == Tab::Story && is_left || leaves_task) && !self.runs.is_borrowed {
             self.keep_address();
         }
         self.stage_for(tab);
         self.show_tab(ctx, tab);
+    }
+
+    /// On *Practice*, goes on with the task that waits. On any other tab, the form for a task is gone.
+    pub(super) fn settle_task(&mut self) {
+        let Ok(session) = &mut self.session else { return };
+        if self.show.tab != Tab::Practice {
+            self.guide.drop_made_task();
+        } else if self.guide.resume_task(session) {
+            (self.show.buttons, self.show.is_arranged) = Default::default();
+            self.take_over_stage();
+        }
     }
 
     /// Opens a tab at its top, on the run that is on the stage.

@@ -109,12 +109,11 @@ impl LabPage {
         )
     }
 
-    /// Where the story or the task stands in the plan for an interview, while the learner follows that plan.
-    pub(super) fn plan(&self, ctx: &Context<Self>, _session: &Session) -> Option<Tag> {
-        Some(
-            crate::place::Place::of(ctx.props().lab.card.slug, self.guide.task_code())?
-                .line(&self.on_here),
-        )
+    /// The way back to a task that waits. Or where the story or the task stands in the plan for an interview, while
+    /// the learner follows that plan.
+    pub(super) fn plan(&self, ctx: &Context<Self>, session: &Session) -> Option<Tag> {
+        let place = || crate::place::Place::of(ctx.props().lab.card.slug, self.guide.task_code());
+        self.guide.way_to_task(session, &self.on).or_else(|| Some(place()?.line(&self.on_here)))
     }
 
     /// The style by which the bar of a stop fills. The guide itself is drawn only when its words change.

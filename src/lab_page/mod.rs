@@ -305,7 +305,11 @@ impl LabPage {
 
     /// Does what needs the controls.
     fn control(&mut self, ctx: &Context<Self>, msg: PageMsg) {
+        let is_own_run = self.is_play_on_stage();
         let Ok(session) = &mut self.session else { return };
+        if is_own_run {
+            self.guide.keep_solution(session);
+        }
         match msg {
             PageMsg::Do(Msg::Guide(Ask::CopyLink)) => {
                 ctx.link().send_message(PageMsg::Share(Wanted::Link))

@@ -35,7 +35,7 @@ pub(super) struct Runs {
 }
 
 impl LabPage {
-    fn is_play_on_stage(&self) -> bool {
+    pub(super) fn is_play_on_stage(&self) -> bool {
         !self.runs.is_borrowed
             && !self.runs.is_stand_in
             && !matches!(self.guide.mode(), Mode::Story(_))

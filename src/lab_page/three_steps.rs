@@ -47,6 +47,7 @@ impl LabPage {
 
     /// Does what a reading of the session needs first, in a lab with the steps.
     pub(super) fn prepare(&mut self) {
+        self.settle_task();
         self.stand_in_for_second_model();
         self.name_fault();
     }

@@ -36,7 +36,7 @@ pub enum Route {
         /// What the lab's panel of the tab *For real* shows; empty where nothing is said of it.
         real: String,
         /// What the guide shows, with its key: `story=3`, `task=blocked`, `question=crash`; empty where nothing is
-        /// said of it.
+        /// said of it. A task may follow another part: see [`with_task`].
         guide: String,
         /// The key of the tab; empty where the rest of the address says which it is.
         tab: String,
@@ -65,6 +65,8 @@ pub const STORY: &str = "story=";
 pub const TASK: &str = "task=";
 /// The key of a question of *Check*.
 pub const QUESTION: &str = "question=";
+/// The key of the run on the stage, where the link is the solution of a task and another run.
+const PLAY: &str = "play=";
 
 /// The path of the board.
 const BOARD: &str = "board";
@@ -125,7 +127,8 @@ impl Route {
             _ if path == TEACH => Route::Teach,
             Some(slug) if !slug.contains('/') => {
                 let parts = query.split('&').filter(|part| !part.is_empty());
-                let (of_page, link): (Vec<_>, Vec<_>) = parts.partition(|part| is_of_page(part));
+                let (of_page, link): (Vec<_>, Vec<_>) =
+                    parts.partition(|part| is_of_page(part) || part.starts_with(PLAY));
                 let embed = of_page.iter().find_map(|part| part.strip_prefix(EMBED));
                 let embed = embed.map(|options| options.trim_start_matches('=').to_owned());
                 let value = |key: &str| {
@@ -133,10 +136,14 @@ impl Route {
                     value.unwrap_or_default().to_owned()
                 };
                 let (slug, many, real) = (slug.to_owned(), value(MANY), value(REAL));
-                let is_guide =
-                    |part: &&&str| [STORY, TASK, QUESTION].iter().any(|key| part.starts_with(key));
-                let guide = of_page.iter().find(is_guide);
-                let guide = guide.copied().unwrap_or_default().to_owned();
+                let first = |keys: &[&str]| {
+                    of_page
+                        .iter()
+                        .copied()
+                        .find(|part| keys.iter().any(|key| part.starts_with(key)))
+                };
+                let guide = [first(&[STORY, QUESTION, PLAY]), first(&[TASK])];
+                let guide = Vec::from_iter(guide.into_iter().flatten()).join("&");
                 Route::Lab { slug, link: link.join("&"), embed, many, real, guide, tab: value(TAB) }
             }
             _ => Route::Unknown(path.to_owned()),
@@ -224,6 +231,28 @@ impl Route {
     }
 }
 
+/// The part on the guide and the link of an address that shows `seen`, and keeps a task with its solution. The link is
+/// always the solution, so a teacher can judge the address of any tab.
+pub fn with_task(seen: (String, String), code: &str, solution: String) -> (String, String) {
+    let (guide, link) = seen;
+    let shown = match () {
+        () if guide.starts_with(TASK) => String::new(),
+        () if !guide.is_empty() => guide + "&",
+        () if link.is_empty() || link == solution => String::new(),
+        () => [PLAY, &wrapped(&link), "&"].concat(),
+    };
+    ([&shown, TASK, code].concat(), solution)
+}
+
+/// What such an address shows, as a part on the guide and a link; and the code of the task, if it shows something else.
+pub fn without_task<'a>(guide: &'a str, link: &str) -> ((&'a str, String), Option<&'a str>) {
+    let Some((shown, task)) = guide.split_once('&') else {
+        return ((guide, link.to_owned()), None);
+    };
+    let seen = shown.strip_prefix(PLAY).map_or((shown, String::new()), |run| ("", unwrapped(run)));
+    (seen, task.strip_prefix(TASK))
+}
+
 /// A link as the value of a key: its own keys and values do not end it.
 fn wrapped(link: &str) -> String {
     link.replace('%', "%25").replace('&', "%26").replace('=', "%3D")
@@ -298,6 +327,18 @@ mod tests {
         ];
         for page in pages {
             assert_eq!(Route::read(&page.write()), page, "{}", page.write());
+        }
+    }
+
+    #[test]
+    fn an_address_keeps_a_task_and_its_solution_beside_what_it_shows() {
+        for seen in [("story=3", ""), ("question=crash", ""), ("", "seed=2&cues=Sa%20b&fp=12ab")] {
+            let owned = (seen.0.to_owned(), seen.1.to_owned());
+            let (guide, link) = with_task(owned, "a.b", "seed=1".to_owned());
+            let address = Route::run("saga", link).guided(guide).write();
+            assert_eq!(lab_list::marking::split(&address).unwrap().1, "seed=1");
+            let Route::Lab { guide, link, .. } = Route::read(&address) else { panic!("{address}") };
+            assert_eq!(without_task(&guide, &link), ((seen.0, seen.1.to_owned()), Some("a.b")));
         }
     }
 

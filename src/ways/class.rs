@@ -62,8 +62,9 @@ impl Component for Class {
                 self.failure = self.begin(ctx.link().callback(|msg| msg)).err();
             }
             ClassMsg::Example => {
-                fill_in_example();
-                ctx.link().send_message(ClassMsg::Judge(Choice::default()));
+                if fill_in_example() {
+                    ctx.link().send_message(ClassMsg::Judge(Choice::default()));
+                }
             }
             ClassMsg::Stop => {
                 self.submissions = Rc::new(self.submissions[..self.marks.len()].to_vec())
@@ -99,19 +100,17 @@ impl Component for Class {
                 "Save as CSV",
                 || ClassMsg::Save,
             ));
+        let on_choice = ctx.link().callback(ClassMsg::Judge);
         tag!(div, class: "class")
             .child(tag!(label).text("The link of your task").child(task))
             .child(tag!(label).text("Names and links, one learner in each line").child(links))
             .child(buttons)
-            .child(class_columns::draw(
-                &self.reading,
-                &self.choice,
-                &ctx.link().callback(ClassMsg::Judge),
-            ))
+            .child(class_columns::draw(&self.reading, &self.choice, &on_choice))
             .child(
                 tag!(p, role: "status", class: self.failure.as_ref().map(|_| "error"))
                     .text(self.status()),
             )
+            .child(class_columns::answers(&self.reading, &self.choice, &on_choice))
             .maybe((!self.marks.is_empty()).then(|| self.table()))
             .into()
     }
@@ -138,6 +137,9 @@ impl Class {
                 if self.choice.links.is_empty() { "the second field" } else { "this column" };
             return Err([place, " has no link to a lab. Such a link contains “#/lab/”"].concat());
         }
+        if self.reading.question.is_some() {
+            return Ok(());
+        }
         self.submissions = Rc::new(read);
         let rows = Rc::downgrade(&self.submissions);
         spawn_local(async move {
@@ -153,7 +155,7 @@ impl Class {
     fn status(&self) -> String {
         match (&self.failure, self.marks.len(), self.submissions.len()) {
             (Some(why), ..) => sentence(why),
-            (None, _, 0) => String::new(),
+            (None, _, 0) => self.reading.question.clone().unwrap_or_default(),
             (None, done, all) if done < all => {
                 format!("Judging {} of {all}… Keep this tab in front.", done + 1)
             }
@@ -222,14 +224,23 @@ async fn judge(
     Ok(())
 }
 
-fn fill_in_example() {
+/// Puts the example into the fields, unless the teacher wants to keep what they hold.
+fn fill_in_example() -> bool {
     let address = |run: &str| {
         share::address(&Route::run(LAB, run.to_owned()).guided([TASK, teaching::TASK].concat()))
     };
     let links =
         ["Learner 1\t", &address(teaching::SOLUTION), "\nLearner 2\t", &address("")].concat();
-    for (field, text) in [(TASK_FIELD, address("")), (LINKS_FIELD, links)] {
+    let example = [(TASK_FIELD, address("")), (LINKS_FIELD, links)];
+    let is_own =
+        |(field, text): &(&str, String)| !["", text].contains(&browser::value_of(field).trim());
+    let question = "Replace your task and your list with the example?";
+    if example.iter().any(is_own) && browser::window().confirm_with_message(question) != Ok(true) {
+        return false;
+    }
+    for (field, text) in example {
         let _ =
             browser::find(field).map(|field| Reflect::set(&field, &"value".into(), &text.into()));
     }
+    true
 }

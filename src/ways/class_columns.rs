@@ -1,5 +1,7 @@
-//! How the table of a class was read, and the controls that choose other columns.
+//! How the table of a class was read, and the controls that choose another reading.
 
+use crate::ui::hear::on_click;
+use crate::ui::words::truth;
 use lab_list::marking::submissions::{Choice, Reading};
 use web_sys::HtmlSelectElement;
 use widgets::tag;
@@ -32,7 +34,20 @@ pub fn draw(reading: &Reading, choice: &Choice, on_choice: &Callback<Choice>) ->
         .child(select("Name column", |choice| &mut choice.names))
         .child(select("Link column", |choice| &mut choice.links))
         .child(tag!(label).child(header).text("Header row"));
-    tag!(div, class: "class-columns", hidden: reading.notes.is_empty())
+    tag!(div, class: "class-columns", hidden: reading.notes.is_empty() || reading.question.is_some())
         .child(tag!(p, class: "soft").text(reading.notes.join(" ")))
         .maybe((!reading.columns.is_empty()).then_some(controls))
+}
+
+/// The two answers to the question where the names stand. They stay, so that a wrong answer can be changed.
+pub fn answers(reading: &Reading, choice: &Choice, on_choice: &Callback<Choice>) -> Tag {
+    let answer = |(is_above, label): (bool, &'static str)| {
+        let are_names_above = Some(is_above);
+        tag!(button, "aria-pressed": truth(choice.are_names_above == are_names_above))
+            .clicked(on_click(on_choice, Choice { are_names_above, ..choice.clone() }))
+            .text(label)
+    };
+    let is_asked = reading.question.is_some() || choice.are_names_above.is_some();
+    tag!(div, class: "row class-answers", hidden: !is_asked)
+        .children([(true, "Names stand above"), (false, "Names stand below")].map(answer))
 }

@@ -96,7 +96,9 @@ pub fn split(address: &str) -> Option<(String, String)> {
     let fragment = link::unstuck(address.rsplit('#').next()?.trim());
     let page = fragment.trim_start_matches('/').strip_prefix("lab/")?;
     let (slug, query) = page.split_once('?').unwrap_or((page, ""));
-    let parts = query.split('&').filter(|part| !part.is_empty() && !link::is_of_page(part));
+    // Beside a task, `play` has a run that is not its solution.
+    let is_of_page = |part: &str| link::is_of_page(part) || part.starts_with("play=");
+    let parts = query.split('&').filter(|part| !part.is_empty() && !is_of_page(part));
     Some((slug.trim_end_matches('/').to_owned(), parts.collect::<Vec<_>>().join("&")))
 }
 

@@ -229,3 +229,11 @@ fn the_columns_are_named_and_can_be_chosen() {
     );
     refused(&["judge", "-", "--link-column", "URL"], file.as_bytes(), "no column “URL”");
 }
+
+#[test]
+fn a_list_with_two_readings_is_judged_only_with_the_place_of_its_names() {
+    let file = format!("Class 7b\n{}\nMaria\n", address(TASK, SOLUTION));
+    refused(&["judge", "-"], file.as_bytes(), "Add --names above or --names below");
+    let verdicts = |place| column(&["-", "--names", place], file.as_bytes(), "verdict");
+    assert_eq!(["above", "below"].map(verdicts), [["solved", "no link"], ["no link", "solved"]]);
+}

@@ -85,14 +85,21 @@ fn join_messages(lines: &mut Vec<Line>) {
     lines.iter_mut().for_each(|line| keep_solutions(&mut line.record.links));
 }
 
-/// A single word such as `Sunday` or `7d` is a name, where its link has no other.
+/// Words such as `Sunday`, `7d` or `May 2` are a name, where their link has no other, or where most links have no time.
 fn restore_names(lines: &mut [Line]) {
+    let is_bare = |line: &Line| line.has_link() && line.text.is_empty();
+    let are_names_below = lines.first().is_some_and(is_bare);
+    let count = |has: fn(&Line) -> bool| lines.iter().filter(|line| has(line)).count();
+    let are_times_rare = 2 * count(|line| line.has_time) <= count(Line::has_link);
     for at in 0..lines.len() {
-        let is_bare = |next: &Line| next.has_link() && next.text.is_empty();
-        let is_alone = (at == 0 || lines[at - 1].has_link())
-            && (lines[at].has_link() || lines.get(at + 1).is_some_and(is_bare));
+        let is_alone = lines[at].has_link()
+            || (at == 0 || lines[at - 1].has_link())
+                && lines.get(at + 1).map_or(are_names_below, is_bare);
         let line = &mut lines[at];
-        if is_alone && line.has_letters() && line.text.chars().all(char::is_alphanumeric) {
+        let is_plain = |sign: char| {
+            sign.is_alphanumeric() || sign == ' ' && line.text.ends_with(char::is_numeric)
+        };
+        if (is_alone || are_times_rare) && line.has_letters() && line.text.chars().all(is_plain) {
             (line.has_time, line.record.who) = (false, line.text.clone());
         }
     }

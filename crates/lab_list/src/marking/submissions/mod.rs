@@ -31,6 +31,8 @@ pub struct Choice {
     pub names: Vec<String>,
     pub links: Vec<String>,
     pub has_header: Option<bool>,
+    /// In a list with names on their own lines: whether each stands above its link, or else below it.
+    pub are_names_above: Option<bool>,
 }
 
 /// The submissions of a text in its order, and how it was read.
@@ -42,6 +44,8 @@ pub struct Reading {
     pub has_header: bool,
     /// Sentences on where names and links were found, and on each line that is no learner's.
     pub notes: Vec<String>,
+    /// What to ask the teacher, if the names can belong to the links above or below them. No name then has a link.
+    pub question: Option<String>,
 }
 
 /// Reads a table or a list.
@@ -52,7 +56,9 @@ pub fn read(text: &str, choice: &Choice) -> Result<Reading, String> {
     let text = links::repair(&html::as_rows(&html::unescape(text)));
     match columns::split(&text) {
         Some(rows) => columns::read(&rows, choice),
-        None if choice.names.is_empty() && choice.links.is_empty() => Ok(list::read(&text)),
+        None if choice.names.is_empty() && choice.links.is_empty() => {
+            Ok(list::read(&text, choice.are_names_above))
+        }
         None => Err("this is a list, and has no columns to choose".to_owned()),
     }
 }

@@ -44,6 +44,52 @@ fn each_link_goes_to_its_sender_and_nobody_is_dropped() {
 }
 
 #[test]
+fn a_list_that_can_be_read_in_two_ways_gets_a_question() {
+    let answer = |is_above| Choice { are_names_above: Some(is_above), ..Choice::default() };
+    for (text, above, below) in [
+        (
+            "Class 7b\nRUN\nMaria\nTASK\nTom",
+            "Class 7b=RUN Maria=TASK Tom=",
+            "Class 7b= Maria=RUN Tom=TASK",
+        ),
+        ("A\nRUN\nB\nTASK\nThanks", "A=RUN B=TASK Thanks=", "A= B=RUN Thanks=TASK"),
+        ("A\n\nRUN\n\nB", "A=RUN B=", "A= B=RUN"),
+        ("Link Zhang\nRUN\nB\nTASK\nC", "Link Zhang=RUN B=TASK C=", "Link Zhang= B=RUN C=TASK"),
+        ("TASK\nA\nRUN\nB\nRUN", "line 1=TASK A=RUN B=RUN", "A=TASK B=RUN line 5=RUN"),
+        ("7b\n\nRUN\nA\n\nTASK", "7b=RUN A=TASK", "7b= A=RUN line 6=TASK"),
+    ] {
+        let asked = reading(text, &Choice::default()).unwrap();
+        assert!(asked.question.is_some(), "{text}");
+        let is_nobodys = |row: &Submission| row.link.is_empty() || row.who.starts_with("line ");
+        assert!(asked.submissions.iter().all(is_nobodys), "{text}");
+        assert_eq!([true, false].map(|it| rows(text, &answer(it))), [above, below]);
+        assert_eq!(reading(text, &answer(true)).unwrap().question, None);
+    }
+}
+
+#[test]
+fn a_list_that_can_be_read_in_one_way_gets_none() {
+    for (text, expected) in [
+        ("Link Zhang\nRUN\nTom\nTASK", "Link Zhang=RUN Tom=TASK"),
+        ("Link\nRUN\nTom\nTASK", "Link=RUN Tom=TASK"),
+        ("Solutions\nRUN\nMaria\nTASK\nTom", "Maria=RUN Tom=TASK"),
+        ("Solutions of 7b\nMaria\nRUN\nTom\nTASK", "Maria=RUN Tom=TASK"),
+        ("Links of 7b\nRUN\nTASK", "line 2=RUN line 3=TASK"),
+        ("7b\n\nRUN\nMaria\nTASK\nTom", "7b= Maria=RUN Tom=TASK"),
+        ("A\nRUN\n\nB\nTASK\n\nC", "A=RUN B=TASK C="),
+        ("A\n\nRUN\n\nB\n\nTASK", "A=RUN B=TASK"),
+        ("A RUN\nB\nC TASK", "A=RUN B= C=TASK"),
+        ("Min 2\nRUN\nDay 1\nTASK\nMay 3\nRUN", "Min 2=RUN Day 1=TASK May 3=RUN"),
+        ("RUN\nMay 3\nTASK\nJan 2", "May 3=RUN Jan 2=TASK"),
+        ("Tom\nMay 3\nRUN\nAnn\nTASK", "Tom= May 3=RUN Ann=TASK"),
+        ("Min 2 RUN\nDay 1\nJun 4 TASK", "Min 2=RUN Day 1= Jun 4=TASK"),
+    ] {
+        assert_eq!(reading(text, &Choice::default()).unwrap().question, None, "{text}");
+        assert_eq!(rows(text, &Choice::default()), expected, "{text}");
+    }
+}
+
+#[test]
 fn a_time_is_no_learner_in_any_layout_of_a_chat() {
     let times = "9:14\u{202f}AM|09:14:03|Yesterday at 9:14 PM|1/2/24, 9:14 a. m.|02.01.2024 09:14 Uhr|\
         Aujourd’hui à 9h14|下午9:14|2024-01-02T09:14:03Z|\u{200f}٩:١٤ ص|12.3.2022 klo 14.08.18";
@@ -142,7 +188,7 @@ fn the_guess_is_said_and_a_choice_replaces_it() {
     let choice = |names: &str| Choice {
         names: vec![names.into()],
         links: vec!["3".into()],
-        has_header: None,
+        ..Choice::default()
     };
     assert_eq!(rows(text, &choice("seat")), "7=TASK");
     assert!(reading(text, &choice("5")).unwrap_err().contains("no column “5”, only 1 “Name”, 2"));

@@ -16,14 +16,16 @@ enum Word {
     Day,
     /// A word that belongs to the clock, such as `PM`.
     Suffix,
-    /// A month or a unit. It needs a number.
+    /// It needs a number.
+    Month,
+    /// It needs a number before it: `2 min` is a time, and `Min 2` a name.
     Unit,
     Filler,
     Dash,
     Other,
 }
 
-const WORDS: [(Word, &str); 4] = [
+const WORDS: [(Word, &str); 5] = [
     (Word::Suffix, "am pm uhr uur utc gmt 上午 下午 晚上 午前 午後 오전 오후 ص م"),
     (
         Word::Day,
@@ -32,11 +34,15 @@ const WORDS: [(Word, &str); 4] = [
          mon tue wed thu fri sat",
     ),
     (
-        Word::Unit,
+        Word::Month,
         "january february march april may june july august september october november december jan feb mar apr jun \
          jul aug sep sept oct nov dec januar februar märz mai juni juli oktober dezember janvier février mars avril \
          juin juillet août septembre octobre novembre décembre enero febrero marzo abril mayo junio julio agosto \
-         septiembre octubre noviembre diciembre m h d min mins minute minutes hr hrs hour hours day days week weeks \
+         septiembre octubre noviembre diciembre",
+    ),
+    (
+        Word::Unit,
+        "m h d min mins minute minutes hr hrs hour hours day days week weeks \
          month months minuten std stunde stunden tag tagen heure heures jour jours minutos hora horas día días dias \
          年 月 日 년 월 일",
     ),
@@ -89,17 +95,19 @@ fn classify(word: &str) -> Word {
         _ if parts.contains(&Word::Other) => Word::Other,
         _ if digits.is_empty() => parts.first().copied().unwrap_or(Word::Dash),
         Word::Number if !lower.starts_with(digits) => Word::Other,
-        Word::Number if parts.contains(&Word::Unit) => Word::Amount,
+        Word::Number if parts.contains(&Word::Unit) || parts.contains(&Word::Month) => Word::Amount,
         kind => kind,
     }
 }
 
 fn are_time(words: &[Word]) -> bool {
     let has = |kinds: &[Word]| words.iter().any(|word| kinds.contains(word));
-    match has(&[Word::Unit]) {
+    let is_counted = |two: &[Word]| matches!(two, [Word::Number, Word::Unit]);
+    match has(&[Word::Unit, Word::Month]) {
         _ if has(&[Word::Other]) => false,
+        true if has(&[Word::Month]) && has(&[Word::Number]) => true,
         // “a day ago” has no number.
-        true => has(&[Word::Number]) || words.ends_with(&[Word::Unit, Word::Filler]),
+        true => words.windows(2).any(is_counted) || words.ends_with(&[Word::Unit, Word::Filler]),
         false => has(&[Word::Stamp, Word::Pair, Word::Amount, Word::Day]),
     }
 }

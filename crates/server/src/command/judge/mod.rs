@@ -56,6 +56,11 @@ pub struct Judge {
     #[arg(long, value_name = "true|false", hide_possible_values = true)]
     has_header: Option<bool>,
 
+    /// In a list with names on their own lines: where each name stands. By default it is detected. A list that can be
+    /// read in both ways gets no verdicts without this.
+    #[arg(long, value_name = "above|below", value_parser = ["above", "below"], hide_possible_values = true)]
+    names: Option<String>,
+
     /// Print JSON.
     #[arg(long)]
     json: bool,
@@ -107,12 +112,19 @@ impl Judge {
         let text = Text::read(name, &bytes, BYTES_MAX)
             .map_err(|why| bad_input(format!("{name}: {why}")))?;
         let (names, links) = (self.name_column.clone(), self.link_column.clone());
-        let choice = Choice { names, links, has_header: self.has_header };
-        let Reading { submissions, notes, .. } = submissions::read(text.as_str(), &choice)
-            .map_err(|why| bad_input(format!("{name}: {why}")))?;
+        let are_names_above = self.names.as_ref().map(|place| place == "above");
+        let choice = Choice { names, links, has_header: self.has_header, are_names_above };
+        let Reading { submissions, notes, question, .. } =
+            submissions::read(text.as_str(), &choice)
+                .map_err(|why| bad_input(format!("{name}: {why}")))?;
         if submissions.iter().all(|it| it.link.is_empty()) {
             return Err(bad_input(format!(
                 "{name} has no link to a lab: a link contains '#/lab/'"
+            )));
+        }
+        if let Some(question) = question {
+            return Err(bad_input(format!(
+                "{name}: {question} Add --names above or --names below"
             )));
         }
         let rows: Vec<_> = submissions.iter().map(|it| (it, task.mark(&it.link))).collect();
