@@ -18,7 +18,7 @@ runs:
       run: |
         rustup toolchain install 1.100 --profile minimal --no-self-update
         rustup default 1.100
-    - name: Get micromamba, which installs MySQL and the tools
+    - name: Get micromamba, which installs MySQL, Redis and the tools
       if: runner.os == 'Linux'
       shell: bash
       env:

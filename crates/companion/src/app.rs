@@ -108,7 +108,7 @@ async fn readyz(State(endpoints): State<Endpoints>) -> impl IntoResponse {
     let (status, text) = if endpoints.chat.is_ready().await {
         (StatusCode::OK, "ready\n")
     } else {
-        (StatusCode::SERVICE_UNAVAILABLE, "the store of the chat’s messages does not answer\n")
+        (StatusCode::SERVICE_UNAVAILABLE, "the chat cannot store messages: see the log\n")
     };
     (status, [(header::CACHE_CONTROL, "no-store")], text)
 }

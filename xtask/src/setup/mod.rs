@@ -86,7 +86,10 @@ impl Need {
             Need::Firefox => [browsers::missing_firefox(), cargo_tools::geckodriver(project)],
             Need::WebKit => [browsers::missing_webkit(), None],
             Need::Nginx => [servers::missing_nginx(), None],
-            Need::Servers => [servers::missing(), servers::mysql(project)],
+            Need::Servers => {
+                let steps = [servers::missing(), servers::mysql(project), servers::redis(project)];
+                return Ok(steps.into_iter().flatten().collect());
+            }
         };
         Ok(steps.into_iter().flatten().collect())
     }

@@ -11,6 +11,7 @@ use crate::project::Project;
 use crate::run;
 
 const MYSQL_VERSION: &str = "9.6.0";
+const REDIS_VERSION: &str = "8.8.0";
 
 /// The step that installs them. Without a Redis, the tests of what companions share are left out. Without
 /// a clock that can be set for one program
@@ -38,10 +39,28 @@ pub fn mysql_root(project: &Project) -> PathBuf {
 }
 
 /// The step that installs MySQL, against which `faultline isolation` is tested too. Debian has only
-/// MariaDB. The tests look for it in the cache: its folder also has programs that must not be on the PATH.
+/// MariaDB.
 pub fn mysql(project: &Project) -> Option<Missing<'_>> {
-    let root = mysql_root(project);
-    let is_here = ["mysqld", "mysql"].iter().all(|name| root.join("bin").join(name).is_file());
+    let (packages, programs) = (&["mysql-server", "mysql-client"], &["mysqld", "mysql"]);
+    from_conda(project, ("MySQL", MYSQL_VERSION), mysql_root(project), packages, programs)
+}
+
+/// The step that installs a Redis with `WAITAOF`, which Debian 12's lacks. The chat is tested against both.
+pub fn redis(project: &Project) -> Option<Missing<'_>> {
+    let root = project.cache.join(format!("redis-{REDIS_VERSION}"));
+    from_conda(project, ("Redis", REDIS_VERSION), root, &["redis-server"], &["redis-server"])
+}
+
+/// The step that installs a server into the cache. The tests look for it there: its folder also has programs that must
+/// not be on the PATH.
+fn from_conda<'a>(
+    project: &'a Project,
+    (name, version): (&str, &'static str),
+    root: PathBuf,
+    packages: &'static [&str],
+    programs: &[&str],
+) -> Option<Missing<'a>> {
+    let is_here = programs.iter().all(|name| root.join("bin").join(name).is_file());
     if is_here || !cfg!(unix) {
         return None;
     }
@@ -53,11 +72,11 @@ pub fn mysql(project: &Project) -> Option<Missing<'_>> {
             fs::remove_dir_all(&root)?;
         }
         fs::create_dir_all(&project.cache)?;
-        let mut get = client.get(&["mysql-server", "mysql-client"], MYSQL_VERSION, &root);
+        let mut get = client.get(packages, version, &root);
         run::run(get.current_dir(&project.cache))
     };
     Some(Missing {
-        plan: format!("MySQL {MYSQL_VERSION}, prebuilt from conda-forge, for tests."),
+        plan: format!("{name} {version}, prebuilt from conda-forge, for tests."),
         as_root: Vec::new(),
         install: Box::new(install),
         optional: true,

@@ -52,11 +52,12 @@ const FOLDERS_WITH_VIEWS: [&str; 6] = [
 ];
 
 /// Parts of the names of those of the companion's tests that start a server of others, or set a clock.
-const NEED_SERVERS: [&str; 13] = [
+const NEED_SERVERS: [&str; 14] = [
     "a_clock_that_jumps",
     "a_delayed_restart",
     "a_history_in_a_redis",
     "backplane::",
+    "durability::",
     "failover::",
     "isolation::harm::",
     "isolation::login::",

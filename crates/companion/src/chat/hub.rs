@@ -7,14 +7,15 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use chat_room::bounds::RoomName;
 use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
-use tokio::sync::mpsc;
+use ids::written::Id;
+use tokio::sync::{Semaphore, mpsc};
 use tokio_util::task::TaskTracker;
 
 use super::connection::handle_connection;
 use super::ids::Ids;
 use super::limits::ChatLimits;
 use super::room::{self, Command};
-use super::store::{Store, StoreError};
+use super::store::{Store, StoreError, is_abandoned};
 use crate::metrics::ChatMetrics;
 use crate::socket::{AddressLimiter, Caller, Socket};
 
@@ -22,9 +23,18 @@ use crate::socket::{AddressLimiter, Caller, Socket};
 const COMMANDS_MAX: usize = 256;
 /// Above this many addresses, the rate limiter drops those that are idle.
 const TRACKED_ADDRESSES: usize = 10_000;
+/// The most pages of backlogs that are read at once, so that clients that are far behind leave the store to the others.
+const READS_MAX: usize = 2;
 
-/// The open rooms, each with the sender of its commands.
-type Rooms = Mutex<HashMap<RoomName, mpsc::Sender<Command>>>;
+/// The open rooms.
+type Rooms = Mutex<HashMap<RoomName, OpenRoom>>;
+
+#[derive(Debug)]
+struct OpenRoom {
+    commands: mpsc::Sender<Command>,
+    /// The id of its latest message, while the room is empty and stays open only to keep its history in memory.
+    kept: Option<Id>,
+}
 
 /// The rooms, and what they share.
 #[derive(Debug)]
@@ -33,6 +43,8 @@ pub struct Hub {
     pub limits: ChatLimits,
     /// Where streams are kept.
     pub store: Store,
+    /// The permits to read a page of a backlog.
+    pub reads: Semaphore,
     /// The ids of messages.
     pub ids: Ids,
     /// This companion's random id among those that share a backplane.
@@ -60,9 +72,11 @@ impl Hub {
         let ids = store.ids().await?;
         Ok(Arc::new(Self {
             rate_limiter: RateLimiter::keyed(Quota::per_second(limits.asks_per_second_and_address)),
-            openers: AddressLimiter::new(limits.rooms_max, limits.rooms_per_address),
+            // The total is bounded by the map of rooms.
+            openers: AddressLimiter::new(usize::MAX, limits.rooms_per_address),
             limits,
             store,
+            reads: Semaphore::new(READS_MAX),
             ids,
             name: getrandom::u64().map_err(StoreError::other)?,
             metrics,
@@ -102,32 +116,54 @@ impl Hub {
         address: IpAddr,
     ) -> Result<mpsc::Sender<Command>, &'static str> {
         let mut rooms = lock(&self.rooms);
-        if let Some(room) = rooms.get(name) {
-            return Ok(room.clone());
+        if let Some(room) = rooms.get_mut(name) {
+            room.kept = None;
+            return Ok(room.commands.clone());
         }
+        let mut replaced = None;
         if rooms.len() >= self.limits.rooms_max {
-            return Err("too many rooms are open: join one of them, or try again later");
+            let kept = rooms.iter().filter_map(|(name, room)| Some((room.kept?, name)));
+            let Some((_, oldest)) = kept.min().filter(|(latest, _)| is_abandoned(*latest)) else {
+                return Err("too many rooms are open: join one of them, or try again later");
+            };
+            replaced = Some(oldest.clone());
         }
         let opener = self.openers.take(address).map_err(|_| {
             "too many rooms were opened from your address: join one of them, or leave one and try \
              again in a few minutes"
         })?;
+        if let Some(replaced) = replaced {
+            // Its task ends with its last sender.
+            rooms.remove(&replaced);
+        }
         let (sender, commands) = mpsc::channel(COMMANDS_MAX);
-        rooms.insert(name.clone(), sender.clone());
+        rooms.insert(name.clone(), OpenRoom { commands: sender.clone(), kept: None });
         self.tasks.spawn(room::run(Arc::clone(self), name.clone(), opener, commands));
         Ok(sender)
     }
 
-    /// Removes an empty room, unless a command for it has just arrived. A history that is only in
-    /// memory would be lost, so such a room stays until there are many rooms.
-    pub fn retire(&self, name: &RoomName, commands: &mpsc::Receiver<Command>) -> bool {
+    /// Removes an empty room, unless a command for it has just arrived. Returns whether the room's task must end. A
+    /// room whose messages are only in memory stays; `latest` is the id of its latest message.
+    pub fn retire(
+        &self,
+        name: &RoomName,
+        commands: &mpsc::Receiver<Command>,
+        latest: Option<Id>,
+    ) -> bool {
         let mut rooms = lock(&self.rooms);
-        let is_wanted = self.store.is_memory() && 2 * rooms.len() <= self.limits.rooms_max;
-        let is_over = commands.is_empty() && !is_wanted;
-        if is_over {
-            rooms.remove(name);
+        if !commands.is_empty() || commands.is_closed() {
+            return false;
         }
-        is_over
+        if self.store.is_memory() && latest.is_some() {
+            // A connection that has a sender is about to join.
+            if let Some(room) = rooms.get_mut(name).filter(|room| room.commands.strong_count() == 1)
+            {
+                room.kept = latest;
+            }
+            return false;
+        }
+        rooms.remove(name);
+        true
     }
 
     /// Waits until all accepted messages are stored, and closes the store. Call it after all clients have disconnected.
@@ -140,7 +176,7 @@ impl Hub {
 }
 
 /// Ignores poisoning, because no panic can leave the map inconsistent.
-fn lock(rooms: &Rooms) -> MutexGuard<'_, HashMap<RoomName, mpsc::Sender<Command>>> {
+fn lock(rooms: &Rooms) -> MutexGuard<'_, HashMap<RoomName, OpenRoom>> {
     rooms.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -149,6 +185,7 @@ mod tests {
     use std::net::Ipv4Addr;
 
     use super::*;
+    use crate::chat::ids::days_ago;
     use crate::metrics::Metrics;
 
     const HERE: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
@@ -164,13 +201,19 @@ mod tests {
 
     /// Nothing else has what was said in them.
     #[tokio::test]
-    async fn silent_rooms_stay_in_memory_until_there_are_many() {
-        let hub = hub(&["--rooms-max", "4"]).await;
+    async fn a_room_in_memory_gives_way_only_after_30_days_of_silence() {
+        let hub = hub(&["--rooms-max", "2"]).await;
         let (_sender, commands) = mpsc::channel(1);
-        for (count, name) in (1..).zip(&names()) {
+        let [recent, old, new] = names();
+        for (name, days) in [(&recent, 29), (&old, 31)] {
             assert!(hub.room(name, HERE).is_ok());
-            assert_eq!(hub.retire(name, &commands), count > 2, "{count} rooms");
+            assert!(!hub.retire(name, &commands, Some(days_ago(days))));
         }
+        assert!(hub.room(&new, HERE).is_ok());
+        assert!(hub.room(&old, HERE).unwrap_err().contains("too many rooms"));
+        assert!(hub.room(&recent, HERE).is_ok());
+        // It has no message to keep.
+        assert!(hub.retire(&new, &commands, None));
     }
 
     #[tokio::test]

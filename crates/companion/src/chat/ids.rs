@@ -4,8 +4,8 @@
 use std::sync::{Arc, PoisonError, RwLock, Weak};
 use std::time::Duration;
 
-use ids::id::{ClockBack, Generator, IdError, SystemClock};
-use ids::layout::LayoutError;
+use ids::id::{Clock, ClockBack, Generator, IdError, SystemClock};
+use ids::layout::{LayoutError, TWITTER};
 use ids::places::Twitter;
 use ids::written::Id;
 use thiserror::Error;
@@ -24,7 +24,7 @@ const FIRST_LEASE: Duration = Duration::from_secs(5);
 #[derive(Debug, Error, PartialEq, Eq)]
 pub enum NoId {
     /// No worker id is leased.
-    #[error("this server cannot make ids, because it has lost its backplane")]
+    #[error("this server cannot make ids, because it cannot reach its store")]
     NoNumber,
     /// The clock has been set back by more than ids can run ahead, or is wrong altogether.
     #[error("this server’s clock is wrong")]
@@ -50,19 +50,14 @@ struct Worker {
     until: Option<Instant>,
 }
 
-/// The handle through which the backplane grants and renews a worker id.
+/// The handle through which the store grants and renews a worker id.
 #[derive(Debug)]
 pub struct Lease(Weak<Shared>);
 
 impl Ids {
     /// Ids for a single server. They are greater than `last`.
     pub fn single_worker(last: Option<Id>) -> Result<Self, LayoutError> {
-        let generator = generator(0)?;
-        let generator = match last {
-            Some(last) => generator.after(last),
-            None => generator,
-        };
-        let worker = RwLock::new(Some(Worker { generator, number: 0, until: None }));
+        let worker = RwLock::new(Some(Worker::alone(last)?));
         Ok(Self(Arc::new(Shared { worker, leased: Notify::new() })))
     }
 
@@ -92,7 +87,22 @@ impl Ids {
     }
 }
 
+impl Worker {
+    /// The worker of a single server. Its ids are greater than `last`.
+    fn alone(last: Option<Id>) -> Result<Self, LayoutError> {
+        let generator = last.into_iter().fold(generator(0)?, Generator::after);
+        Ok(Self { generator, number: 0, until: None })
+    }
+}
+
 impl Lease {
+    /// Makes this the only server, for ever. Its ids are greater than `last`.
+    pub fn take_alone(self, last: Option<Id>) {
+        let Some(shared) = self.0.upgrade() else { return };
+        *shared.worker.write().unwrap_or_else(PoisonError::into_inner) = Worker::alone(last).ok();
+        shared.leased.notify_waiters();
+    }
+
     /// Whether the generator was dropped.
     pub fn is_over(&self) -> bool {
         self.0.strong_count() == 0
@@ -116,6 +126,19 @@ impl Lease {
     }
 }
 
+/// How long ago an id was made.
+pub fn age(id: Id) -> Duration {
+    let made_ms = TWITTER.instant_ms(TWITTER.unpack(id.get()).ticks) as i64;
+    Duration::from_millis((SystemClock.unix_ms() - made_ms).try_into().unwrap_or(0))
+}
+
+/// An id that was made so many days ago.
+#[cfg(test)]
+pub fn days_ago(days: u64) -> Id {
+    let now = Ids::single_worker(None).unwrap().next().unwrap();
+    Id::new(now.get() - ((days * 24 * 60 * 60 * 1_000) << 22))
+}
+
 fn generator(number: u64) -> Result<Generator<SystemClock, Twitter>, LayoutError> {
     let back = ClockBack::Borrow { ahead: AHEAD_MS };
     Generator::shaped(Twitter::default(), number, back, SystemClock)
@@ -124,7 +147,6 @@ fn generator(number: u64) -> Result<Generator<SystemClock, Twitter>, LayoutError
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ids::layout::TWITTER;
 
     #[test]
     fn the_layout_has_as_many_workers_as_are_leased() {

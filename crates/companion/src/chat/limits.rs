@@ -7,28 +7,45 @@ use chat_room::room::Retention;
 use clap::Args;
 use clap::builder::RangedU64ValueParser;
 
-use super::store::{Address, History};
+use super::store::{Address, AddressParser, History};
 
 /// Where the chat keeps its history, and its bounds.
 #[derive(Debug, Clone, Args)]
 #[command(next_help_heading = "Chat")]
 pub struct ChatLimits {
     /// File in which the chat's messages are stored; it is created if it does not exist. With
-    /// `memory`, they are lost when the companion stops. Those of an empty room are then lost
-    /// earlier if there are many rooms. By default, a file in your data folder.
+    /// `memory`, a room keeps only its --held-messages, and loses them when the companion stops. By
+    /// default, a file in your data folder; the chat waits while another companion has that file.
     #[arg(long, env = "FAULTLINE_HISTORY", value_name = "FILE")]
     pub history: Option<History>,
 
-    /// URL of a Redis or Valkey server, such as redis://127.0.0.1:6379. Companions that use the
-    /// same one share their rooms. Messages are then stored there, and not in a file.
+    /// URL of a Redis or Valkey server, such as redis://127.0.0.1:6379, or rediss://… with TLS.
+    /// Companions that use the same one share their rooms. Messages are then stored there, and not
+    /// in a file. It needs `appendonly yes`, `appendfsync always` and `maxmemory-policy noeviction`.
     #[arg(
         long,
         env = "FAULTLINE_BACKPLANE",
         hide_env_values = true,
         value_name = "URL",
+        value_parser = AddressParser,
         conflicts_with = "history"
     )]
     pub backplane: Option<Address>,
+
+    /// Number of replicas of the Redis that must have a message before it is acknowledged. With
+    /// fewer, messages wait. By default, the most that this companion has seen since its start.
+    #[arg(
+        long,
+        env = "FAULTLINE_BACKPLANE_REPLICAS",
+        value_name = "COUNT",
+        requires = "backplane"
+    )]
+    pub backplane_replicas: Option<usize>,
+
+    /// Accept a Redis that can lose or evict acknowledged messages. The companion then waits for no
+    /// disk, and for replicas only with --backplane-replicas.
+    #[arg(long, env = "FAULTLINE_BACKPLANE_ACCEPT_LOSS")]
+    pub backplane_accept_loss: bool,
 
     /// Number of messages that are stored for each room. Older ones are deleted.
     #[arg(
@@ -40,9 +57,9 @@ pub struct ChatLimits {
     )]
     pub history_messages: u64,
 
-    /// Maximum number of open rooms, and of rooms in the file. A new room replaces the empty room
-    /// in the file that has been silent for the longest time. With --backplane, a room is deleted
-    /// after 30 days of silence.
+    /// Maximum number of open rooms, and of rooms in the file. At this limit, a new room replaces
+    /// an empty room that was silent for 30 days, or else is refused. With --backplane, a room is
+    /// deleted after 30 days of silence.
     #[arg(
         long,
         env = "FAULTLINE_ROOMS_MAX",
@@ -73,8 +90,8 @@ pub struct ChatLimits {
     )]
     pub members_max: usize,
 
-    /// Number of messages of each room that are kept in memory. After a disconnect, a client that
-    /// has missed no more than these receives all of them.
+    /// Number of messages of each room that are kept in memory. A client that has missed more
+    /// resumes from the store.
     #[arg(
         long,
         env = "FAULTLINE_HELD_MESSAGES",

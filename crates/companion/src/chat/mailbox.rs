@@ -1,11 +1,11 @@
 //! The send queue of one connection, which rooms fill.
 
 use std::collections::VecDeque;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use chat_room::outbox::{Outbox, Space};
 use chat_room::protocol::{Tell, Welcome, close};
-use tokio::sync::Notify;
+use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio_tungstenite::tungstenite::Utf8Bytes;
 
 use super::welcome;
@@ -20,11 +20,19 @@ pub struct Mailbox {
     not_empty: Notify,
     /// Signals that the connection must close, even during a write.
     end: Notify,
+    turn: Arc<Semaphore>,
+}
+
+/// The right to queue one page of a backlog. It returns when the connection begins to send that page. So a backlog is
+/// read only as fast as its client reads, in however many rooms.
+#[derive(Debug)]
+pub struct Turn {
+    _permit: Option<OwnedSemaphorePermit>,
 }
 
 #[derive(Debug, Default)]
 struct Inner {
-    outbox: Outbox<Item>,
+    outbox: Outbox<(Item, Option<Turn>)>,
     /// The bytes of the largest waiting item, which do not count. One batch of long messages can be larger than
     /// the space, and says nothing about its reader's speed.
     largest: usize,
@@ -39,8 +47,8 @@ enum Item {
     Welcome(Box<Welcome>),
 }
 
-fn frames(items: VecDeque<Item>) -> impl Iterator<Item = Utf8Bytes> + Send {
-    items.into_iter().flat_map(|item| {
+fn frames(items: VecDeque<(Item, Option<Turn>)>) -> impl Iterator<Item = Utf8Bytes> + Send {
+    items.into_iter().flat_map(|(item, _turn)| {
         let (one, several) = match item {
             Item::Frame(frame) => (Some(frame), Vec::new()),
             Item::Welcome(whole) => (None, welcome::frames(*whole)),
@@ -58,22 +66,34 @@ pub fn frame(message: &Tell) -> Utf8Bytes {
 impl Mailbox {
     /// An empty mailbox with these limits.
     pub fn new(space: Space) -> Self {
-        Self { inner: Mutex::default(), space, not_empty: Notify::new(), end: Notify::new() }
+        let (not_empty, end, turn) = (Notify::new(), Notify::new(), Semaphore::new(1).into());
+        Self { inner: Mutex::default(), space, not_empty, end, turn }
     }
 
     /// Queues a frame. Returns `false` if the connection is closing, or if the queue overflows, which closes it.
     pub fn put(&self, frame: Utf8Bytes) -> bool {
         let bytes = frame.len();
-        self.put_item(Item::Frame(frame), bytes)
+        self.put_item(Item::Frame(frame), bytes, None)
     }
 
-    /// Queues the response to a join, like [`Self::put`].
-    pub fn welcome(&self, welcome: Welcome) -> bool {
+    /// Waits until no page of a backlog is queued.
+    pub async fn turn(&self) -> Turn {
+        // The semaphore is never closed.
+        Turn { _permit: Arc::clone(&self.turn).acquire_owned().await.ok() }
+    }
+
+    /// Queues a page of a backlog, like [`Self::put`]. Its bytes do not count, because its turn bounds them.
+    pub fn page(&self, page: &Tell, turn: Turn) -> bool {
+        self.put_item(Item::Frame(frame(page)), 0, Some(turn))
+    }
+
+    /// Queues the response to a join, like [`Self::put`]. One with a page from the store has a turn.
+    pub fn welcome(&self, welcome: Welcome, turn: Option<Turn>) -> bool {
         let bytes = size_of_val(&*welcome.past) + size_of_val(&*welcome.here);
-        self.put_item(Item::Welcome(Box::new(welcome)), bytes)
+        self.put_item(Item::Welcome(Box::new(welcome)), bytes, turn)
     }
 
-    fn put_item(&self, item: Item, bytes: usize) -> bool {
+    fn put_item(&self, item: Item, bytes: usize, turn: Option<Turn>) -> bool {
         let mut inner = self.lock();
         if inner.end.is_some() {
             return false;
@@ -81,7 +101,7 @@ impl Mailbox {
         let was_empty = inner.outbox.is_empty();
         let largest = if was_empty { 0 } else { inner.largest };
         inner.largest = bytes.max(largest);
-        if inner.outbox.put(item, bytes.min(largest), self.space) {
+        if inner.outbox.put((item, turn), bytes.min(largest), self.space) {
             drop(inner);
             if was_empty {
                 self.not_empty.notify_one();
@@ -157,5 +177,17 @@ mod tests {
             assert!(sizes.into_iter().all(put));
             assert!(!put(1));
         }
+    }
+
+    #[tokio::test]
+    async fn the_next_page_waits_until_the_connection_takes_this_one() {
+        use futures_util::FutureExt;
+
+        let mailbox = Mailbox::new(Space { frames: 10, bytes: 1 });
+        let page = Tell::Said { room: "room".try_into().unwrap(), said: Vec::new() };
+        assert!(mailbox.page(&page, mailbox.turn().await));
+        assert!(mailbox.turn().now_or_never().is_none());
+        assert_eq!(mailbox.take().await.count(), 1);
+        assert!(mailbox.turn().now_or_never().is_some());
     }
 }

@@ -103,6 +103,7 @@ impl Serve {
         if self.dry_run {
             return Ok(ExitCode::SUCCESS);
         }
+        signals::survive_file_size_limit().context("cannot listen for signals")?;
         start_log(self.log, self.log_format);
         let stop = signals::stop().context("cannot listen for signals")?;
         let pages = pages(self.site, packed);

@@ -22,6 +22,15 @@ pub fn stop() -> std::io::Result<impl Future<Output = ()>> {
     }))
 }
 
+/// Lets a write beyond the limit on file size fail, as on a full disk. By default, SIGXFSZ would end the process. Needs
+/// a tokio runtime.
+pub(super) fn survive_file_size_limit() -> std::io::Result<()> {
+    // The handler stays for the life of the process.
+    #[cfg(unix)]
+    drop(tokio::signal::unix::signal(libc::SIGXFSZ.into())?);
+    Ok(())
+}
+
 /// Whether the program was started with SIGHUP ignored. The first call leaves it ignored until a handler is set.
 #[cfg(unix)]
 #[allow(unsafe_code, reason = "neither std nor tokio tells whether a signal is ignored")]

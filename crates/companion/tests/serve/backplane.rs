@@ -1,124 +1,38 @@
 //! Several companions share rooms through a Redis, of which one or the other goes away.
 
-use std::fs;
-use std::net::{SocketAddr, TcpStream};
-use std::path::Path;
-use std::process::{Child, Command, Stdio};
-use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use chat_room::protocol::Tell;
 use chat_room::room::Resumed;
 use ids::layout::TWITTER;
 use ids::written::Id;
-use tempfile::TempDir;
 use tokio::time::sleep;
 
-use super::client::{PATIENCE, get};
+use super::client::get;
 use super::fixture::Folder;
+use super::history;
 use super::people::{all_have_heard_the_same, gather, people, talk};
-use super::port::Port;
-use super::program::{Program, installed, serve};
+use super::program::Program;
+use super::redis::{DURABLE, Redis};
 use super::talk::{Client, Resuming};
-
-/// A Redis of this test's own, which keeps what it has answered.
-pub struct Redis {
-    child: Child,
-    /// Where it listens.
-    pub address: SocketAddr,
-    folder: TempDir,
-    _port: Port,
-}
-
-impl Redis {
-    /// `None`, said on the terminal, where there is none to start. Whoever tests for others has one.
-    pub fn start() -> Option<Self> {
-        Self::in_folder(tempfile::tempdir().unwrap())
-    }
-
-    /// One that begins with what a snapshot has.
-    pub fn with_snapshot(snapshot: &Path) -> Option<Self> {
-        let folder = tempfile::tempdir().unwrap();
-        fs::copy(snapshot, folder.path().join("dump.rdb")).unwrap();
-        Self::in_folder(folder)
-    }
-
-    fn in_folder(folder: TempDir) -> Option<Self> {
-        installed("redis-server")?;
-        let port = Port::reserve();
-        let address = port.address;
-        Some(Self { child: run(address, &folder), address, folder, _port: port })
-    }
-
-    /// How a companion finds it.
-    pub fn url(&self) -> String {
-        format!("redis://{}", self.address)
-    }
-
-    /// The answer to a command, as a text to search.
-    pub fn ask(&self, line: &str) -> String {
-        let mut connection = redis::Client::open(self.url()).unwrap().get_connection().unwrap();
-        let words = Vec::from_iter(line.split(' '));
-        format!(
-            "{:?}",
-            redis::Cmd::new().arg(words).query::<redis::Value>(&mut connection).unwrap()
-        )
-    }
-
-    /// It answers nothing from now on, and closes no connection.
-    pub fn freeze(&self) {
-        let stop = Command::new("kill").args(["-s", "STOP", &self.child.id().to_string()]).status();
-        assert!(stop.unwrap().success());
-    }
-
-    fn end(&mut self) {
-        self.child.kill().unwrap();
-        self.child.wait().unwrap();
-    }
-
-    fn start_again(&mut self) {
-        self.child = run(self.address, &self.folder);
-    }
-}
-
-impl Drop for Redis {
-    fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
-}
-
-fn run(address: SocketAddr, folder: &TempDir) -> Child {
-    // One that keeps a log of its own would not look at a snapshot.
-    let log = if folder.path().join("dump.rdb").exists() { "no" } else { "yes" };
-    let port = address.port().to_string();
-    let child = Command::new("redis-server")
-        .args(["--port", &port, "--bind", "127.0.0.1", "--save", "", "--dir"])
-        .arg(folder.path())
-        .args(["--appendonly", log, "--appendfsync", "always"])
-        .stdout(Stdio::null())
-        .spawn()
-        .unwrap();
-    let end = Instant::now() + PATIENCE;
-    while TcpStream::connect(address).is_err() {
-        assert!(Instant::now() < end, "the Redis does not listen");
-        thread::sleep(Duration::from_millis(20));
-    }
-    child
-}
 
 /// A companion of several.
 fn companion(folder: &Folder, redis: &Redis) -> Program {
-    companion_of(folder, &redis.url())
+    super::redis::companion(folder, &redis.url(), &["--held-messages", "150"])
 }
 
-/// A companion with the backplane at this address.
-pub fn companion_of(folder: &Folder, url: &str) -> Program {
-    let flags = ["--backplane", url, "--asks-per-second", "100000"];
-    // While one companion restarts, people at the other can send more than a room holds by default.
-    let held = ["--held-messages", "100000", "--held-bytes", "16000000"];
-    let flags = [&flags[..], &["--asks-per-second-and-address", "100000"], &held].concat();
-    Program::start(serve(&folder.site(), &flags).env_remove("FAULTLINE_HISTORY"))
+#[tokio::test]
+#[ignore = "needs redis-server"]
+async fn a_client_resumes_from_the_redis_however_far_behind_it_is() {
+    let Some(redis) = Redis::start() else { return };
+    history::resumes_however_far_behind(companion(&Folder::new(), &redis).address).await;
+}
+
+#[tokio::test]
+#[ignore = "needs redis-server"]
+async fn a_resend_is_stored_once_if_only_the_redis_has_its_first_copy() {
+    let Some(redis) = Redis::start() else { return };
+    history::finds_first_copies_in_the_store(companion(&Folder::new(), &redis).address).await;
 }
 
 #[tokio::test]
@@ -162,7 +76,7 @@ async fn a_killed_companion_leaves_only_keys_of_its_own_that_expire() {
     assert!(redis.ask("INFO keyspace").contains("keys=2,expires=2"));
     assert_eq!(redis.ask("KEYS *").matches("faultline:chat:").count(), 2);
     let commands = redis.ask("INFO commandstats");
-    assert!(commands.contains("cmdstat_xadd") && !commands.contains("cmdstat_config"));
+    assert!(commands.contains("cmdstat_xadd") && !commands.contains("cmdstat_config|set"));
 }
 
 /// Whoever has heard something at one companion may be at another before the news are.
@@ -231,14 +145,14 @@ async fn a_backplane_may_be_away_for_a_while() {
     while ada.heard.is_empty() {
         ada.take(client.tell().await.unwrap());
     }
-    redis.end();
+    redis.kill();
     ada.say(&mut client, "meanwhile".to_owned()).await;
     let waiting = |wanted| {
         move |tell| matches!(tell, Tell::Waiting { waiting, .. } if waiting == wanted).then_some(())
     };
     client.until(waiting(true)).await.unwrap();
     assert_eq!(get(program.address, "/readyz").await.status, 503);
-    redis.start_again();
+    redis.start_again(DURABLE);
     while ada.heard.len() < 2 {
         ada.take(client.tell().await.unwrap());
     }
@@ -258,7 +172,6 @@ async fn a_lost_history_is_told_to_those_who_have_heard_it() {
     while ada.heard.is_empty() {
         ada.take(client.tell().await.unwrap());
     }
-    // As a replica does that takes over without the latest entries.
     redis.ask("FLUSHALL");
     ada.say(&mut client, "kept".to_owned()).await;
     assert_eq!(client.code().await, Some(4010));

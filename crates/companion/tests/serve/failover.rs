@@ -1,44 +1,46 @@
 //! A store fails as real ones do, and the chat continues without a restart.
 
 use std::net::SocketAddr;
-use std::time::Duration;
 
 use chat_room::protocol::Tell;
-use tokio::io::copy_bidirectional;
-use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::watch;
-use tokio::time::{sleep, timeout};
 
-use super::backplane::{Redis, companion_of};
-use super::client::{PATIENCE, get};
+use super::client::get;
 use super::fixture::Folder;
 use super::program::Program;
+use super::redis::{Redis, companion, endpoint, until};
 use super::talk::Client;
 
 /// A companion, and a member whose first message is stored.
-struct Chat {
+pub struct Chat {
     program: Program,
     client: Client,
 }
 
 impl Chat {
-    async fn begin(program: Program) -> Self {
+    pub async fn begin(program: Program) -> Self {
         let (mut client, _) = Client::join(program.address, "Ada", None).await;
         client.say(1, None, "before").await;
         client.said().await.unwrap();
         Self { program, client }
     }
 
+    pub fn address(&self) -> SocketAddr {
+        self.program.address
+    }
+
     /// The second message cannot be stored.
-    async fn waits(&mut self) {
+    pub async fn waits(&mut self) {
         self.client.say(2, None, "meanwhile").await;
-        let waiting = |tell| matches!(tell, Tell::Waiting { waiting: true, .. }).then_some(());
+        let waiting = |tell| {
+            assert!(!matches!(tell, Tell::Stored { .. } | Tell::Said { .. }), "{tell:?}");
+            matches!(tell, Tell::Waiting { waiting: true, .. }).then_some(())
+        };
         self.client.until(waiting).await.unwrap();
         assert_eq!(get(self.program.address, "/readyz").await.status, 503);
     }
 
     /// The second message is stored after all. Returns the log.
-    async fn continues(mut self) -> String {
+    pub async fn continues(mut self) -> String {
         let said = self.client.said().await.unwrap();
         assert_eq!((said.len(), said[0].seq, &*said[0].text), (1, 2, "meanwhile"));
         assert_eq!(get(self.program.address, "/readyz").await.status, 200);
@@ -47,40 +49,13 @@ impl Chat {
     }
 }
 
-/// A provider's address: new connections lead to the server that is set, and old ones stay.
-async fn endpoint(first: SocketAddr) -> (String, watch::Sender<SocketAddr>) {
-    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let url = format!("redis://{}", listener.local_addr().unwrap());
-    let (switch, primary) = watch::channel(first);
-    tokio::spawn(async move {
-        while let Ok((mut client, _)) = listener.accept().await {
-            let primary = *primary.borrow();
-            tokio::spawn(async move {
-                copy_bidirectional(&mut client, &mut TcpStream::connect(primary).await?).await
-            });
-        }
-    });
-    (url, switch)
-}
-
-async fn until(is_so: impl Fn() -> bool) {
-    let wait = async {
-        while !is_so() {
-            sleep(Duration::from_millis(20)).await;
-        }
-    };
-    timeout(PATIENCE, wait).await.expect("the Redis never gets there");
-}
-
 /// A replica takes over, and `leave` says what becomes of the old primary.
 async fn fail_over(leave: impl FnOnce(&Redis, &Redis)) {
     let Some((old, new)) = Redis::start().zip(Redis::start()) else { return };
     let (url, switch) = endpoint(old.address).await;
     let folder = Folder::new();
-    let mut chat = Chat::begin(companion_of(&folder, &url)).await;
-    old.ask("CONFIG SET repl-diskless-sync-delay 0");
-    new.ask(&format!("REPLICAOF 127.0.0.1 {}", old.address.port()));
-    until(|| new.ask("INFO replication").contains("master_link_status:up")).await;
+    let mut chat = Chat::begin(companion(&folder, &url, &["--backplane-replicas", "0"])).await;
+    new.follow(&old).await;
     new.ask("REPLICAOF NO ONE");
     leave(&old, &new);
     chat.waits().await;
@@ -107,7 +82,7 @@ async fn the_login_is_refused_for_a_while() {
     let Some(redis) = Redis::start() else { return };
     redis.ask("ACL SETUSER chat on >first-secret ~* &* +@all");
     let (folder, url) = (Folder::new(), format!("redis://chat:first-secret@{}", redis.address));
-    let mut chat = Chat::begin(companion_of(&folder, &url)).await;
+    let mut chat = Chat::begin(companion(&folder, &url, &[])).await;
     redis.ask("ACL SETUSER chat resetpass >second-secret");
     redis.ask("CLIENT KILL USER chat");
     chat.waits().await;
@@ -119,27 +94,14 @@ async fn the_login_is_refused_for_a_while() {
 
 #[tokio::test]
 #[ignore = "needs redis-server"]
-async fn an_eviction_policy_is_warned_of() {
-    let Some(redis) = Redis::start() else { return };
-    let folder = Folder::new();
-    for (policy, is_warned) in [("noeviction", false), ("volatile-lru", true)] {
-        redis.ask(&format!("CONFIG SET maxmemory-policy {policy}"));
-        let program = companion_of(&folder, &redis.url());
-        assert_eq!(get(program.address, "/readyz").await.status, 200);
-        let (_, log) = program.end_by("TERM");
-        assert_eq!(log.contains("maxmemory-policy to noeviction"), is_warned, "{log}");
-    }
-}
-
-#[tokio::test]
-#[ignore = "needs redis-server"]
 async fn without_channel_rights_messages_arrive_and_do_not_wait() {
     let Some(redis) = Redis::start() else { return };
     redis.ask("ACL SETUSER chat on >secret ~faultline:chat:* resetchannels +@all -@dangerous");
+    redis.ask("ACL SETUSER chat +info +config|get");
     let (folder, url) = (Folder::new(), format!("redis://chat:secret@{}", redis.address));
-    let other = companion_of(&folder, &url);
+    let other = companion(&folder, &url, &[]);
     let (mut bo, _) = Client::join(other.address, "Bo", None).await;
-    let mut chat = Chat::begin(companion_of(&folder, &url)).await;
+    let mut chat = Chat::begin(companion(&folder, &url, &[])).await;
     assert_eq!(&*bo.said().await.unwrap()[0].text, "before");
     chat.client.say(2, None, "meanwhile").await;
     let log = chat.continues().await;
@@ -149,25 +111,36 @@ async fn without_channel_rights_messages_arrive_and_do_not_wait() {
     assert_eq!(log.matches("&faultline:chat:*").count(), 1, "{log}");
 }
 
-/// A limit on the size of files makes writes fail as a full disk does, and needs no root.
+/// A limit on the size of files makes writes fail as a full disk does, and also sends SIGXFSZ.
 #[cfg(target_os = "linux")]
 #[tokio::test]
-#[ignore = "needs redis-server"]
 async fn the_disk_is_full_for_a_while() {
     let folder = Folder::new();
     let file = folder.site().join("../chat.redb");
     let mut serve = super::program::serve(&folder.site(), &["--history", file.to_str().unwrap()]);
-    let mut shell = std::process::Command::new("sh");
-    shell.args(["-c", "trap '' XFSZ; exec \"$@\"", "sh"]);
-    let mut chat =
-        Chat::begin(Program::start(shell.arg(serve.get_program()).args(serve.get_args()))).await;
+    let mut chat = Chat::begin(Program::start(&mut serve)).await;
     chat.program.limit_files(0);
     chat.waits().await;
     // Reopening fails, too, for a few times.
-    sleep(Duration::from_millis(500)).await;
+    tokio::time::sleep(std::time::Duration::from_millis(500)).await;
     chat.program.limit_files(u64::MAX);
-    assert!(chat.continues().await.contains("reopened"));
+    assert!(chat.continues().await.contains("opened the chat’s file"));
     let program = Program::start(&mut serve);
     let (_, welcome) = Client::join(program.address, "Bo", None).await;
     assert!(welcome.past.iter().map(|said| &*said.text).eq(["before", "meanwhile"]));
+}
+
+#[cfg(target_os = "linux")]
+#[tokio::test]
+async fn the_disk_is_full_from_the_start() {
+    let folder = Folder::new();
+    let file = folder.site().join("../chat.redb");
+    let serve = super::program::serve(&folder.site(), &["--history", file.to_str().unwrap()]);
+    let mut shell = std::process::Command::new("sh");
+    shell.args(["-c", "ulimit -S -f 1; exec \"$@\"", "sh"]);
+    let program = Program::start(shell.arg(serve.get_program()).args(serve.get_args()));
+    assert_eq!(get(program.address, "/").await.status, 200);
+    assert_eq!(get(program.address, "/readyz").await.status, 503);
+    program.limit_files(u64::MAX);
+    Chat::begin(program).await;
 }

@@ -7,6 +7,8 @@ mod chat;
 mod client;
 mod conditions;
 mod demo_origin;
+#[cfg(unix)]
+mod durability;
 mod edge;
 mod edge_admin;
 #[cfg(unix)]
@@ -16,6 +18,7 @@ mod failover;
 mod fixture;
 mod frames;
 mod headers;
+mod history;
 #[cfg(unix)]
 mod hostile;
 #[cfg(unix)]
@@ -30,6 +33,8 @@ mod people;
 mod port;
 #[cfg(unix)]
 mod program;
+#[cfg(unix)]
+mod redis;
 #[cfg(unix)]
 mod released;
 mod shutdown;

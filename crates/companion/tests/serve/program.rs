@@ -5,8 +5,11 @@ use std::net::{SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStderr, Command, Output, Stdio};
 
+use chat_room::protocol::Tell;
+
 use super::client::{ask, get};
 use super::fixture::Folder;
+use super::talk::{Client, ROOM};
 
 pub fn path() -> PathBuf {
     env!("CARGO_BIN_EXE_faultline-companion").into()
@@ -222,9 +225,9 @@ async fn without_a_site_everything_else_works_and_the_page_says_what_is_missing(
     assert!(text.contains("--site") && text.contains("cargo install"), "{text}");
 }
 
-/// Who starts a second companion without a word about the chat has not asked for the first one's file.
-#[test]
-fn a_second_companion_keeps_its_chat_in_memory_and_names_the_first() {
+/// As in a deploy that starts the new companion before it stops the old one.
+#[tokio::test]
+async fn a_second_companion_serves_the_site_and_its_chat_waits_for_the_default_file() {
     let data = tempfile::tempdir().unwrap();
     let folder = Folder::new();
     let start = |arguments: &[&str]| {
@@ -234,15 +237,33 @@ fn a_second_companion_keeps_its_chat_in_memory_and_names_the_first() {
         command
     };
     let first = Program::start(&mut start(&[]));
-    let (well, log) = Program::start(&mut start(&[])).end_by("TERM");
-    assert!(well && log.contains("in memory"), "{log}");
-    if cfg!(target_os = "linux") {
-        assert!(log.contains(&format!("process {}", first.child.id())), "{log}");
-    }
+    let (second, holder) = (Program::start(&mut start(&[])), first.child.id());
     // Who asks for the file is told that it cannot be had.
     let file = data.path().join("faultline").join("chat.redb");
     let message = failed(start(&["--history", file.to_str().unwrap()]), 70);
     assert!(message.contains("--history memory"), "{message}");
+    assert_eq!(get(second.address, "/").await.status, 200);
+    assert_eq!(get(second.address, "/readyz").await.status, 503);
+    assert_eq!(get(second.address, "/chat/about").await.body, br#"{"durable":true}"#);
+    let mut bo = Client::connect(second.address, "/ws/chat").await.unwrap();
+    bo.send(&format!(r#"{{"join":{{"v":1,"room":"{ROOM}","name":"Bo","key":"Bo"}}}}"#)).await;
+    assert!(matches!(bo.tell().await.unwrap(), Tell::Waiting { waiting: true, .. }));
+    let (mut ada, _) = Client::join(first.address, "Ada", None).await;
+    ada.say(1, None, "old").await;
+    ada.said().await.unwrap();
+    first.kill();
+    assert!(matches!(bo.tell().await.unwrap(), Tell::Welcome(welcome) if welcome.past.len() == 1));
+    bo.say(1, None, "new").await;
+    bo.said().await.unwrap();
+    assert_eq!(get(second.address, "/readyz").await.status, 200);
+    drop(bo);
+    let (well, log) = second.end_by("TERM");
+    assert!(
+        well && (!cfg!(target_os = "linux") || log.contains(&format!("process {holder}"))),
+        "{log}"
+    );
+    let (_, welcome) = Client::join(Program::start(&mut start(&[])).address, "Cy", None).await;
+    assert!(welcome.past.iter().map(|said| &*said.text).eq(["old", "new"]));
 }
 
 #[test]
@@ -265,8 +286,9 @@ fn a_bad_flag_is_said_with_what_would_be_right() {
         (["--connections-max", "0"], "from 1 to"),
         (["--head-bytes-max", "100"], "from 8192 to"),
         (["--log-format", "xml"], "json"),
+        (["--backplane", "redis://ada:secret@host:port"], "rediss://"),
     ] {
         let message = failed(companion(&[&["serve"], &arguments[..]].concat()), 64);
-        assert!(message.contains(right), "{message}");
+        assert!(message.contains(right) && !message.contains("secret"), "{message}");
     }
 }

@@ -8,9 +8,10 @@ use std::process::Command;
 
 use chat_room::protocol::{Ask, Join, Tell, VERSION};
 
-use super::backplane::Redis;
+use super::client::get;
 use super::fixture::Folder;
 use super::program::{self, Program, serve};
+use super::redis::{self, DURABLE, Redis, companion};
 use super::talk::Client;
 
 /// The rooms of the samples, each with as many messages.
@@ -54,12 +55,20 @@ async fn a_history_in_a_file_opens_whole() {
 
 #[tokio::test]
 #[ignore = "needs redis-server"]
-async fn a_history_in_a_redis_opens_whole() {
-    let Some(redis) = Redis::with_snapshot(&sample("chat.rdb")) else { return };
-    let folder = Folder::new();
-    let mut command = serve(&folder.site(), &["--backplane", &redis.url()]);
-    let program = Program::start(command.env_remove("FAULTLINE_HISTORY"));
-    opens_whole(program.address).await;
+async fn a_history_in_a_redis_opens_whole_after_the_steps_that_the_refusal_names() {
+    for program in redis::both() {
+        let (mut redis, folder) =
+            (Redis::with_snapshot(&program, &sample("chat.rdb")), Folder::new());
+        let server = companion(&folder, &redis.url(), &[]);
+        assert_eq!(get(server.address, "/readyz").await.status, 503);
+        redis.ask("CONFIG SET appendonly yes");
+        redis.ask("CONFIG SET appendfsync always");
+        opens_whole(server.address).await;
+        redis.kill();
+        assert!(server.end_by("TERM").1.contains("CONFIG SET appendonly yes"));
+        redis.start_again(DURABLE);
+        opens_whole(companion(&folder, &redis.url(), &[]).address).await;
+    }
 }
 
 /// The launcher's own tests have the lines of `cargo run`.

@@ -3,8 +3,11 @@
 //! It takes the members' messages in the order of their arrival, stores them in batches, and broadcasts what is stored.
 //! While one batch is being stored, the next one accumulates.
 
+mod backlog;
 mod past;
+mod reads;
 mod remote;
+mod resends;
 mod storing;
 #[cfg(test)]
 mod tests;
@@ -15,17 +18,18 @@ use std::time::Duration;
 
 use chat_room::bounds::{Name, RoomName, Text};
 use chat_room::protocol::{Content, Person, Refusal, Said, Tell, Welcome, close};
-use chat_room::room::{Position, Retention, Room, Submission, SubmitOutcome};
+use chat_room::room::{Position, Resumed, Retention, Room, Submission, SubmitOutcome};
 use ids::written::Id;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep_until};
 
 use super::hub::Hub;
-use super::mailbox::{Mailbox, frame};
+use super::mailbox::{Mailbox, Turn, frame};
 use super::presence::RemotePresence;
 use super::store::News;
 use crate::metrics::{GaugeGuard, Refused, Why};
 use crate::socket::Permit;
+use reads::Reads;
 use remote::{PRESENCE_INTERVALS, listen};
 use storing::{Arrival, StoreCall, open, store_reply};
 
@@ -41,6 +45,10 @@ const COMMAND_BATCH: usize = 256;
 const HISTORY_PAGE_MAX: u32 = 100;
 /// How long an empty room stays open at least.
 const LINGER: Duration = Duration::from_secs(60);
+/// The reason of [`close::LOST`].
+const LOST: &str = "some of the room’s messages are lost: join again";
+/// The reason of [`close::REPLACED`].
+const REPLACED: &str = "you have joined over another connection";
 
 /// A person who wants to join a room.
 #[derive(Debug)]
@@ -97,6 +105,8 @@ struct Task {
     /// Whether the store's stream has diverged from the one that this room knows.
     has_diverged: bool,
     store_call: Option<StoreCall>,
+    /// The reads of messages that are older than the room holds.
+    reads: Reads,
     /// How long to wait before the next attempt, while the store does not answer.
     retry: Option<(Duration, GaugeGuard)>,
 }
@@ -131,12 +141,14 @@ pub async fn run(
                 empty_until = Instant::now() + LINGER;
             }
             reply = store_reply(&mut task.store_call) => task.on_store_reply(reply),
+            read = task.reads.next() => task.on_read(read),
             notification = listen(&mut news) => task.on_notification(notification),
             () = sleep_until(task.publish_at), if has_others => task.publish_presence(),
             () = sleep_until(empty_until), if is_empty => {
                 // With a store in memory, the room may stay open to keep its history.
                 drop(opener.take());
-                if task.hub.retire(&task.name, &commands) {
+                let latest = Some(task.room.tail()).filter(|tail| tail.seq > 0).map(|tail| tail.id);
+                if task.hub.retire(&task.name, &commands, latest) {
                     return;
                 }
                 empty_until = Instant::now() + LINGER;
@@ -154,6 +166,7 @@ pub async fn run(
     // The server stops: what was accepted is stored all the same, though no member is left.
     // Connections that were cut off had no time to leave.
     task.members.clear();
+    task.reads = Reads::default();
     task.publish_members(false);
     while task.room.waits() > 0 && task.retry.is_none() && !task.has_diverged {
         let reply = store_reply(&mut task.store_call).await;
@@ -176,16 +189,26 @@ impl Task {
             is_behind: false,
             has_diverged: false,
             store_call: None,
+            reads: Reads::default(),
             retry: None,
         }
     }
 
     /// Whether the room has no members, no joining clients and no messages to store.
     fn is_empty(&self) -> bool {
-        self.members.is_empty() && self.arriving.is_empty() && self.room.waits() == 0
+        self.members.is_empty()
+            && self.arriving.is_empty()
+            && self.reads.is_empty()
+            && self.room.waits() == 0
     }
 
     fn handle_command(&mut self, command: Command) {
+        if let Some(command) = self.defer(command) {
+            self.execute(command);
+        }
+    }
+
+    fn execute(&mut self, command: Command) {
         match command {
             Command::Join { joiner, after }
                 if after.is_some_and(|after| self.room.is_behind(after))
@@ -224,6 +247,22 @@ impl Task {
     }
 
     fn join(&mut self, joiner: Joiner, after: Option<Position>) {
+        self.reads.replace_joins(&joiner);
+        if let Some(after) = after.filter(|after| self.needs_store(*after)) {
+            return self.read_welcome(joiner, after);
+        }
+        let (resumed, from, past) = self.room.welcome(after, LATEST);
+        let past = past.map(Said::from).collect();
+        self.welcome(joiner, (resumed, from, past), None);
+    }
+
+    /// Makes a client a member, unless the room is full, and sends it its first messages.
+    fn welcome(
+        &mut self,
+        joiner: Joiner,
+        first: (Resumed, Position, Vec<Said>),
+        turn: Option<Turn>,
+    ) {
         if self.members.len() >= self.hub.limits.members_max
             && !self.members.contains_key(&joiner.who)
         {
@@ -244,7 +283,8 @@ impl Task {
         }
         self.schedule_presence();
         if let Some(old) = old {
-            old.mailbox.end(close::REPLACED, "you have joined over another connection");
+            self.reads.cancel(old.number);
+            old.mailbox.end(close::REPLACED, REPLACED);
         } else {
             self.hub.metrics.members.inc();
         }
@@ -252,11 +292,9 @@ impl Task {
         here.extend(self.members.values().map(|one| (one.who, one.name.clone())));
         here.insert(person.who, person.name);
         let here = here.into_iter().map(|(who, name)| Person { who, name }).collect();
-        let (resumed, from, past) = self.room.welcome(after, LATEST);
-        let past = past.map(Said::from).collect();
-        let who = joiner.who;
+        let ((resumed, from, past), who) = (first, joiner.who);
         let welcome = Welcome { room: self.name.clone(), who, resumed, from, past, here };
-        joiner.mailbox.welcome(welcome);
+        joiner.mailbox.welcome(welcome, turn);
         if self.retry.is_some() {
             joiner.mailbox.send(&Tell::Waiting { room: self.name.clone(), waiting: true });
         }
@@ -265,6 +303,7 @@ impl Task {
 
     fn leave(&mut self, who: Id, number: u64) {
         self.arriving.retain(|one| one.joiner.number != number);
+        self.reads.cancel(number);
         if self.member(who, number).is_some() {
             self.members.remove(&who);
             self.joining.remove(&who);
@@ -281,8 +320,7 @@ impl Task {
             && (self.room.waits() >= WAITING.entries as usize
                 || self.room.waiting_bytes() >= WAITING.bytes as usize);
         if is_full {
-            let text = "too many messages wait to be stored: send it again later".to_owned();
-            return self.refuse(mailbox, Some(mine), Refusal::Full, text);
+            return self.refuse_waiting(mailbox, Some(mine));
         }
         let id = match self.hub.ids.next() {
             Ok(id) => id,
@@ -292,7 +330,13 @@ impl Task {
                 return self.refuse(mailbox, Some(mine), Refusal::Full, text);
             }
         };
-        match self.room.take(submission, id) {
+        let outcome = self.room.take(submission, id);
+        self.answer(mailbox, mine, outcome);
+    }
+
+    /// Tells an author what has become of a message, unless it waits.
+    fn answer(&self, mailbox: &Mailbox, mine: u64, outcome: SubmitOutcome) {
+        match outcome {
             SubmitOutcome::Waits => {}
             SubmitOutcome::Stored(at) => {
                 self.hub.metrics.recognised.inc();
@@ -312,8 +356,10 @@ impl Task {
     fn disconnect_all(&mut self) {
         tracing::error!(room = %self.name, "the latest messages are lost; all members join again");
         self.joining.clear();
+        self.reads.lose_joins();
+        self.reads = Reads::default();
         for (_, member) in self.members.drain() {
-            member.mailbox.end(close::LOST, "some of the room’s messages are lost: join again");
+            member.mailbox.end(close::LOST, LOST);
             self.hub.metrics.members.dec();
         }
     }
@@ -327,6 +373,12 @@ impl Task {
             // A member whose mailbox is full is disconnected by the mailbox.
             member.mailbox.put(frame.clone());
         }
+    }
+
+    /// Refuses a request because too many wait for the store.
+    fn refuse_waiting(&self, mailbox: &Mailbox, mine: Option<u64>) {
+        let text = "too many messages wait to be stored: send it again later".to_owned();
+        self.refuse(mailbox, mine, Refusal::Full, text);
     }
 
     /// Refuses a request of a client that is not a member.

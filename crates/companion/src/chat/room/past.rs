@@ -10,7 +10,8 @@ use crate::chat::mailbox::Mailbox;
 impl Task {
     /// Sends older messages, from memory where they are held and else from the store.
     pub(super) fn send_history(&self, mailbox: Arc<Mailbox>, before: u64, most: u32) {
-        let most = most as usize;
+        // The store may have newer entries than the room, which are not durable yet.
+        let (before, most) = (before.min(self.room.tail().seq + 1), most as usize);
         let held = self.room.held().rev().filter(|entry| entry.at.seq < before);
         let mut past: Vec<Said> = held.take(most).map(Said::from).collect();
         past.reverse();

@@ -7,7 +7,7 @@ use ids::written::Id;
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 
-use super::Task;
+use super::{REPLACED, Task};
 use crate::chat::mailbox::frame;
 use crate::chat::presence::{Change, PRESENCE_TTL};
 use crate::chat::store::{News, Notification};
@@ -46,7 +46,7 @@ impl Task {
             }
             Notification::News(News::Joined { who, .. }) if !self.joining.contains(&who) => {
                 if let Some(member) = self.members.get(&who) {
-                    member.mailbox.end(close::REPLACED, "you have joined over another connection");
+                    member.mailbox.end(close::REPLACED, REPLACED);
                 }
             }
             Notification::News(News::Here { from, people, asks }) if from != own => {

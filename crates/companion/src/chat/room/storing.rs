@@ -13,13 +13,13 @@ use tokio::time::{Instant, sleep};
 
 use super::{Command, Joiner, Task, refuse};
 use crate::chat::hub::Hub;
-use crate::chat::mailbox::Mailbox;
+use crate::chat::mailbox::{Mailbox, frame};
 use crate::chat::store::{Batch, Opened, StoreError, Stored};
 use crate::chat::welcome::SAID_MAX;
 use crate::metrics::GaugeGuard;
 
 /// The backoff after a failed call to the store: the first delay, and the longest.
-const RETRY: (Duration, Duration) = (Duration::from_millis(100), Duration::from_secs(5));
+pub const RETRY: (Duration, Duration) = (Duration::from_millis(100), Duration::from_secs(5));
 
 /// A call to the store that is under way.
 pub type StoreCall = Pin<Box<dyn Future<Output = StoreReply> + Send>>;
@@ -155,6 +155,11 @@ impl Task {
                 self.learn(entries);
                 self.admit(true);
             }
+            Stored::Moved(all) => {
+                self.hub.metrics.stored.inc_by(entries.len() as u64);
+                self.learn(all);
+                self.admit(true);
+            }
             Stored::Behind(newer) => {
                 // One read returns at most as many entries as a room holds.
                 let is_all = newer.len() < self.hub.limits.held_messages as usize;
@@ -162,12 +167,24 @@ impl Task {
                 self.admit(is_all);
             }
             Stored::Diverged => self.has_diverged = true,
+            Stored::Full => self.refuse_new_room(),
+        }
+    }
+
+    /// Refuses all waiting messages of a room that has no entry yet.
+    fn refuse_new_room(&mut self) {
+        let empty = Room::new(self.hub.limits.hold(), Position::START);
+        for entry in std::mem::replace(&mut self.room, empty).proposed() {
+            if let Some(author) = self.members.get(&Id::new(entry.who)) {
+                let text = "the server has no space for a new room: write in one that has messages";
+                self.refuse(&author.mailbox, Some(entry.mine), Refusal::Full, text.to_owned());
+            }
         }
     }
 
     /// Schedules a retry after a failed call.
     fn schedule_retry(&mut self, error: &StoreError) {
-        tracing::warn!(%error, room = %self.name, "messages wait: the store does not answer");
+        tracing::warn!(%error, room = %self.name, "messages wait for the store");
         for one in &self.arriving {
             one.joiner.mailbox.send(&Tell::Waiting { room: self.name.clone(), waiting: true });
         }
@@ -223,8 +240,17 @@ impl Task {
             }
         }
         for said in new_messages.chunks(SAID_MAX) {
-            self.broadcast(&Tell::Said { room: self.name.clone(), said: said.to_vec() });
-            self.hub.metrics.delivered.inc_by((said.len() * self.members.len()) as u64);
+            let is_live = |member: &&Joiner| !self.reads.is_behind(member.number);
+            let mut live = self.members.values().filter(is_live).peekable();
+            if live.peek().is_some() {
+                let frame = frame(&Tell::Said { room: self.name.clone(), said: said.to_vec() });
+                let mut members = 0;
+                for member in live {
+                    member.mailbox.put(frame.clone());
+                    members += 1;
+                }
+                self.hub.metrics.delivered.inc_by(said.len() as u64 * members);
+            }
         }
     }
 }

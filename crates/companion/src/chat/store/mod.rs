@@ -1,29 +1,41 @@
 //! Where the streams of rooms are kept.
 //!
-//! A store appends a batch of entries after a position, atomically. An appended batch survives any crash of the
-//! companion, except in the memory store.
+//! A store appends a batch of entries after a position, atomically. An appended batch survives any crash,
+//! except in the memory store, and in a Redis whose loss the operator has accepted.
 
 mod backplane;
 mod disk;
+mod file;
 mod holder;
+mod page;
 mod record;
 
 use std::path::PathBuf;
 use std::str::FromStr;
+use std::time::Duration;
 
 use chat_room::bounds::RoomName;
 use chat_room::protocol::Content;
-use chat_room::room::{Entry, Position};
+use chat_room::room::{Entry, Position, Resumed};
 use etcetera::{BaseStrategy, choose_base_strategy};
 use ids::written::Id;
 use thiserror::Error;
 use tokio::sync::mpsc;
 
-use super::ids::Ids;
+use super::ids::{Ids, age};
 use super::limits::ChatLimits;
 use backplane::Backplane;
-pub use backplane::{Address, News, Notification};
+pub use backplane::{Address, AddressParser, News, Notification};
 use disk::Disk;
+pub use page::{Opened, Page};
+
+/// How long a silent room is kept at least. Then the backplane deletes it, and elsewhere it may give way to a new room.
+const SILENCE_MAX: Duration = Duration::from_secs(30 * 24 * 60 * 60);
+
+/// Whether a room whose latest message has this id may give way to a new room.
+pub fn is_abandoned(latest: Id) -> bool {
+    age(latest) >= SILENCE_MAX
+}
 
 /// Where messages are kept.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -42,13 +54,15 @@ impl FromStr for History {
     }
 }
 
-impl History {
-    /// The default: a file in the user's data folder, or memory if there is no such folder.
-    fn default_location() -> Self {
-        choose_base_strategy().map_or(Self::Memory, |folders| {
-            Self::File(folders.data_dir().join("faultline").join("chat.redb"))
-        })
-    }
+/// The default file, in the user's data folder.
+fn default_file() -> Result<PathBuf, StoreError> {
+    let folders = choose_base_strategy().map_err(|_| {
+        StoreError::other(
+            "this user has no data folder for the chat: name a file with --history, or use \
+             --history memory",
+        )
+    })?;
+    Ok(folders.data_dir().join("faultline").join("chat.redb"))
 }
 
 /// An error of a store.
@@ -103,37 +117,26 @@ pub struct Batch {
 pub enum Stored {
     /// All of it is stored.
     Whole,
+    /// All of it is stored, behind newer entries of another server. These are both, in order.
+    Moved(Vec<Entry<Content>>),
     /// Nothing is stored. The stream has these newer entries, which another server has stored.
     Behind(Vec<Entry<Content>>),
     /// Nothing is stored. The stream has lost entries that the room knows, or all of them.
     Diverged,
+    /// Nothing is stored. The room is new, and the store has no space for another room.
+    Full,
 }
 
-/// The end of a room's stream, as it is held in memory.
-#[derive(Debug)]
-pub struct Opened {
-    /// The position before the first entry.
-    pub floor: Position,
-    /// The latest entries.
-    pub entries: Vec<Entry<Content>>,
-}
-
-impl Opened {
-    /// Keeps up to `hold` of the latest entries. One more entry gives the position before them. Entries before a gap
-    /// are dropped, because no client can resume across it.
-    fn held(mut entries: Vec<Entry<Content>>, hold: usize) -> Self {
-        let is_gap = |pair: &[Entry<Content>]| pair[0].at.seq + 1 != pair[1].at.seq;
-        if let Some(last) = entries.windows(2).rposition(is_gap) {
-            entries.drain(..=last);
+impl Stored {
+    /// The result of a batch that was not stored after a position, because the stream has these entries from there on.
+    fn instead(after: Position, found: Vec<Entry<Content>>) -> Self {
+        let page = Page::after(after, found);
+        // A stream that ends at the position would have taken the batch.
+        if page.resumed == Resumed::Whole && !page.entries.is_empty() {
+            Self::Behind(page.entries)
+        } else {
+            Self::Diverged
         }
-        let floor = match entries.first() {
-            Some(first) if entries.len() > hold => first.at,
-            // The entry before it is gone, so its id is unknown and no client can resume from there.
-            Some(first) if first.at.seq > 1 => Position { seq: first.at.seq - 1, id: Id::new(0) },
-            _ => Position::START,
-        };
-        entries.retain(|entry| entry.at.seq > floor.seq);
-        Self { floor, entries }
     }
 }
 
@@ -145,7 +148,7 @@ pub enum Store {
     /// In a file.
     Disk(Disk),
     /// In a backplane that other companions share.
-    Shared(Backplane),
+    Shared(Box<Backplane>),
 }
 
 impl Store {
@@ -159,22 +162,14 @@ impl Store {
         is_open: impl Fn(&str) -> bool + Send + 'static,
     ) -> Result<Self, StoreError> {
         if let Some(address) = &limits.backplane {
-            return Ok(Self::Shared(Backplane::open(address, limits)));
+            return Ok(Self::Shared(Backplane::open(address, limits).into()));
         }
-        let is_explicit = limits.history.is_some();
-        let file = match limits.history.clone().unwrap_or_else(History::default_location) {
-            History::Memory => return Ok(Self::Memory),
-            History::File(file) => file,
+        let file = match &limits.history {
+            Some(History::Memory) => return Ok(Self::Memory),
+            Some(History::File(file)) => file.clone(),
+            None => default_file()?,
         };
-        match Disk::open(file, limits, is_open).await {
-            Ok(disk) => Ok(Self::Disk(disk)),
-            // The file is only the default, so a second companion can run without it.
-            Err(busy @ StoreError::Busy { .. }) if !is_explicit => {
-                tracing::warn!("{busy}. Until then this companion keeps its chat in memory");
-                Ok(Self::Memory)
-            }
-            Err(error) => Err(error),
-        }
+        Disk::open(file, limits, is_open).await.map(Self::Disk)
     }
 
     /// Whether messages stay in memory only, so that storing them takes no time.
@@ -184,7 +179,11 @@ impl Store {
 
     /// Whether an acknowledged message survives a crash.
     pub fn is_durable(&self) -> bool {
-        !self.is_memory()
+        match self {
+            Self::Memory => false,
+            Self::Disk(_) => true,
+            Self::Shared(backplane) => backplane.is_durable(),
+        }
     }
 
     /// Whether other companions write to it, too.
@@ -192,22 +191,22 @@ impl Store {
         matches!(self, Self::Shared(_))
     }
 
-    /// Whether the store is reachable. A failing file shows instead in the number of waiting rooms.
+    /// Whether the store is reachable. A failing write shows instead in the number of waiting rooms.
     pub async fn is_reachable(&self) -> bool {
         match self {
-            Self::Memory | Self::Disk(_) => true,
+            Self::Memory => true,
+            Self::Disk(disk) => disk.is_open(),
             Self::Shared(backplane) => backplane.is_reachable().await,
         }
     }
 
     /// A generator of ids that differ from all stored ones.
     pub async fn ids(&self) -> Result<Ids, StoreError> {
-        let last = match self {
-            Self::Memory => None,
-            Self::Disk(disk) => disk.last_id().await?,
-            Self::Shared(backplane) => return backplane.ids(),
-        };
-        Ids::single_worker(last).map_err(StoreError::other)
+        match self {
+            Self::Memory => Ids::single_worker(None).map_err(StoreError::other),
+            Self::Disk(disk) => disk.ids().await,
+            Self::Shared(backplane) => backplane.ids(),
+        }
     }
 
     /// Subscribes to a room's notifications from other companions, if there is a backplane.
@@ -257,35 +256,29 @@ impl Store {
         }
     }
 
+    /// Up to `most` entries after a position, and up to the sequence number `until`.
+    pub async fn after(
+        &self,
+        room: &RoomName,
+        after: Position,
+        until: u64,
+        most: usize,
+    ) -> Result<Page, StoreError> {
+        // With the entry at the position itself, whose id shows whether this is the reader's stream.
+        let (seqs, most) = (after.seq..=until, most + 1);
+        let found = match self {
+            Self::Memory => Vec::new(),
+            Self::Disk(disk) => disk.range(room, seqs, most).await?,
+            Self::Shared(backplane) => backplane.range(room, seqs, most).await?,
+        };
+        Ok(Page::after(after, found))
+    }
+
     /// Closes the store after all pending writes.
     pub async fn close(&self) {
         match self {
             Self::Memory | Self::Shared(_) => {}
             Self::Disk(disk) => disk.close().await,
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_room_is_held_from_behind_its_last_gap() {
-        let said = Content { name: "Ada".try_into().unwrap(), text: "Hi".try_into().unwrap() };
-        let entry = |seq| {
-            let at = Position { seq, id: Id::new(100 + seq) };
-            Entry { at, who: 7, mine: seq, said: said.clone() }
-        };
-        let held = |seqs: &[u64]| {
-            let opened = Opened::held(seqs.iter().copied().map(entry).collect(), 3);
-            (opened.floor, opened.entries.iter().map(|entry| entry.at.seq).collect::<Vec<_>>())
-        };
-        assert_eq!(held(&[]), (Position::START, vec![]));
-        assert_eq!(held(&[1, 2]), (Position::START, vec![1, 2]));
-        assert_eq!(held(&[4, 5, 6, 7]), (entry(4).at, vec![5, 6, 7]));
-        // Nobody knows what stood at seven.
-        let nobody = Position { seq: 7, id: Id::new(0) };
-        assert_eq!(held(&[3, 4, 8, 9]), (nobody, vec![8, 9]));
     }
 }

@@ -41,11 +41,6 @@ impl Record {
         serde_json::from_slice(bytes).map_err(StoreError::other)
     }
 
-    /// The id of the message.
-    pub fn id(&self) -> Id {
-        self.id
-    }
-
     /// The entry at a number in the stream.
     pub fn entry(self, seq: u64) -> Entry<Content> {
         let Self { id, who, mine, name, text } = self;

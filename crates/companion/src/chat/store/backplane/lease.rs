@@ -6,8 +6,9 @@ use ids::id::{Clock, SystemClock};
 use redis::{RedisResult, Script};
 use tokio::time::{Instant, sleep};
 
-use super::{Connection, KEY_TTL, PREFIX};
+use super::{Connection, PREFIX};
 use crate::chat::ids::{AHEAD_MS, Ids, WORKERS};
+use crate::chat::store::SILENCE_MAX;
 
 /// How long a worker id is leased. A shorter outage of the backplane does not stop the generator.
 const LEASE: Duration = Duration::from_secs(10 * 60);
@@ -66,6 +67,6 @@ async fn take(
         .arg(latest_ms)
         .arg(number)
         .arg(WORKERS)
-        .arg(KEY_TTL.as_secs());
+        .arg(SILENCE_MAX.as_secs());
     call.invoke_async(&mut connection).await
 }

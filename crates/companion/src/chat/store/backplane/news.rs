@@ -8,7 +8,7 @@ use chat_room::room::Position;
 use futures_util::StreamExt;
 use ids::written::Id;
 use redis::aio::{PubSub, PubSubSink};
-use redis::{AsyncCommands, Client, Msg, RedisResult};
+use redis::{Client, Msg, RedisResult};
 use serde::{Deserialize, Serialize};
 use tokio::sync::mpsc;
 use tokio::time::{interval, sleep, timeout};
@@ -29,7 +29,7 @@ const RETRY: Duration = Duration::from_millis(500);
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum News {
-    /// The companion has stored these entries, by sequence number.
+    /// These entries are durable, by sequence number.
     Stored {
         /// The position that they follow. If the receiver has another entry there, its stream has diverged.
         after: Position,
@@ -118,8 +118,11 @@ impl Channels {
 }
 
 async fn publish_all(mut connection: Connection, mut queued: mpsc::Receiver<(String, String)>) {
-    while let Some((channel, news)) = queued.recv().await {
-        let published: RedisResult<()> = connection.publish(channel, news).await;
+    let mut waiting = Vec::new();
+    while queued.recv_many(&mut waiting, INCOMING_MAX).await > 0 {
+        let mut all = redis::pipe();
+        waiting.drain(..).for_each(|(channel, news)| _ = all.publish(channel, news));
+        let published: RedisResult<()> = all.exec_async(&mut connection).await;
         if let Err(error) = published {
             tracing::debug!(%error, "could not send news to other companions");
         }
