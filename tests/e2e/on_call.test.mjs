@@ -71,6 +71,25 @@ test("an incident is lost, won by going back, diagnosed, and explained", async (
   await close();
 });
 
+test("a win counts after a reload, and another player's link does not", async () => {
+  const [player, watcher] = [await newTab(), await newTab()];
+  const marks = async (page) => {
+    await press(page, "Skip to the end");
+    await title(page, "The incident is mitigated");
+    await page.goto(`${site}#/lab/on-call`);
+    await title(page, "Can you stop");
+    return page.getByText("✓ Mitigated").count();
+  };
+  await player.page.goto(`${site}#/lab/on-call/square-2017`);
+  await press(player.page, "Inspect auth");
+  await press(player.page, "Set the retries of auth to 1");
+  await player.page.waitForURL(/do=auth.retries-1/);
+  await watcher.page.goto(player.page.url());
+  await Promise.all([player.page.reload(), watcher.page.reload()]);
+  assert.deepEqual([await marks(player.page), await marks(watcher.page)], [1, 0]);
+  assert.deepEqual([...player.complaints, ...watcher.complaints], []);
+});
+
 test("a player who escalates first keeps working, and the link replays that", async () => {
   const { page, complaints } = await newTab();
   await page.goto(`${site}#/lab/on-call/slack-2021`);

@@ -4,7 +4,7 @@ use super::cursor::{Cursor, Gesture};
 use super::session::{Press, Session};
 use super::side::Side;
 use super::stage::Stage;
-use super::{Host, charts, inspector};
+use super::{Host, charts, inspector, own_moves};
 use crate::address::{Act, Address};
 use crate::solved::Solved;
 use gloo::events::EventListener;
@@ -69,8 +69,10 @@ impl Component for Desk {
         gloo::utils::document()
             .set_title(&format!("On call: {} · Faultline", address.case.model.design.title));
         let solved = Solved::find(&address.case, address.shipped, &ctx.props().host.0.solution);
+        let mut session = Session::new((**address).clone(), solved);
+        session.is_own = own_moves::contains(address);
         Desk {
-            session: Session::new((**address).clone(), solved),
+            session,
             charts: Default::default(),
             cursor: Cursor::default(),
             frames: Frames::default(),
@@ -89,6 +91,14 @@ impl Component for Desk {
                 let state = session.playback.fingerprint(left.at);
                 session.press(press);
                 self.cursor = Cursor::Hidden;
+                // A reload may follow a move at once.
+                if session.is_own && session.address.moves != left.moves {
+                    own_moves::add(&session.address);
+                    if session.address.act == left.act {
+                        self.written = (session.link_so_far(), now);
+                        (host.show_address)(&self.written.0);
+                    }
+                }
                 // Each act is a step in the browser's history. A step back keeps the diagnosis.
                 if session.address.act != left.act {
                     self.written = (session.link_so_far(), now);

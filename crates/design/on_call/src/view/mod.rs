@@ -7,6 +7,7 @@ mod desk;
 mod host;
 mod inspector;
 mod list;
+mod own_moves;
 mod score;
 mod session;
 mod settings;
