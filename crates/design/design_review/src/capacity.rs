@@ -4,6 +4,7 @@ use crate::baseline::{Baseline, SEED, saturation, settling_time};
 use crate::report::{Bottleneck, Capacity, Resource};
 use crate::schedule::{Trials, join};
 use crate::trial::Observation;
+use crate::wiring;
 use design::{DENSE_KEYS, Design, Keys, Setting};
 use std::rc::Rc;
 
@@ -86,7 +87,13 @@ pub async fn estimate(trials: &Trials, baseline: &Baseline) -> Vec<Bottleneck> {
 
 /// The capacity, unless the design uses nothing that can run out, or lacks something under any load.
 pub async fn measure(trials: &Trials, baseline: &Baseline) -> Option<Capacity> {
-    let (design, estimates) = (&baseline.design, estimate(trials, baseline).await);
+    let design = &baseline.design;
+    let always_fails =
+        |(nth, flow)| wiring::lacks_step(design, flow) && baseline.usual(nth).answered == 0;
+    if design.flows.iter().enumerate().any(always_fails) {
+        return None;
+    }
+    let estimates = estimate(trials, baseline).await;
     let (mut first, mut is_confirmed) = (estimates.first()?.clone(), false);
     // The greatest load that has kept up, and the least that has not.
     let (mut held, mut failed) = (0.0_f64, f64::MAX);

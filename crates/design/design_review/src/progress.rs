@@ -288,7 +288,7 @@ impl Progress {
             standing: Standing::Open,
             former_keys: symptoms.iter().flat_map(|it| it.former_keys(system)).collect(),
             slo: None,
-            label: wording::label(symptom),
+            label: wording::label(system, symptom),
             members: Vec::new(),
             kind: symptom.kind,
             part: symptom.part.clone(),

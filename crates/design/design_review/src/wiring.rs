@@ -379,3 +379,8 @@ pub fn is_crawled(design: &Design, queue: usize) -> bool {
         .iter()
         .any(|flow| flow.fetches.is_some() && touches(design, flow, &design.parts[queue].name))
 }
+
+/// Whether a flow leads nowhere, or promises what none of its steps does.
+pub fn lacks_step(design: &Design, flow: &Flow) -> bool {
+    flow.to.is_none() || design::edit::promises::unkept(design, flow).is_some()
+}

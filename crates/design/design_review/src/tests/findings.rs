@@ -300,3 +300,15 @@ fn refusals_above_a_quota_are_no_finding_but_a_limit_that_fails_closed_is() {
     assert_eq!(labels("optional"), [""; 0]);
     assert_eq!(labels(""), ["single-point hot"]);
 }
+
+#[test]
+fn a_flow_without_its_step_is_no_overload_and_has_no_capacity() {
+    let text = small("rate = 20, reads = 'item'", "work 5ms", "");
+    let mut review = crate::Review::new(&text, crate::Scope::Findings, |_| None).unwrap();
+    let mut runner = crate::Runner::default();
+    while let Some(trial) = review.next_trial() {
+        review.record(&trial, runner.run(&trial));
+    }
+    let report = review.report();
+    assert_eq!((report.findings[0].label, report.capacity.is_none()), ("Missing step", true));
+}

@@ -326,8 +326,11 @@ pub(super) fn is_volatile(design: &Design, symptom: &Symptom) -> bool {
 }
 
 /// The usual name of a weakness.
-pub fn label(symptom: &Symptom) -> &'static str {
+pub fn label(design: &Design, symptom: &Symptom) -> &'static str {
+    let lacks_step = matches!(&symptom.harmed, Harmed::Flows(flows)
+        if flows.iter().any(|flow| wiring::lacks_step(design, &design.flows[*flow])));
     match symptom.cause {
+        Cause::Overload if lacks_step && symptom.bottleneck.is_none() => "Missing step",
         Cause::NoisyNeighbour => "Noisy neighbour",
         Cause::FanOut => "Fan-out",
         _ if symptom.violation().is_some_and(|it| it.early_read.is_some()) => "Stale read",

@@ -160,9 +160,10 @@ pub fn not_tried(
     outcomes: &[&Outcome],
     has_tried_faults: bool,
 ) -> Vec<String> {
-    let mut all = Vec::from_iter(
-        (!has_tried_faults).then(|| "faults under load, until the overload is fixed".to_owned()),
-    );
+    let lacks_step = design.flows.iter().any(|flow| wiring::lacks_step(design, flow));
+    let until = if lacks_step { "each flow has its steps" } else { "the overload is fixed" };
+    let mut all =
+        Vec::from_iter((!has_tried_faults).then(|| format!("faults under load, until {until}")));
     all.extend(match baseline.design.is_heavy() {
         true => Some(format!(
             "faults under load, until the rates and instances are divided by {}",
