@@ -26,8 +26,10 @@ pub fn ambiguous(digits: &str) -> String {
         Some((lead, rest)) => {
             let fraction = format!("{lead}.{rest}");
             let fraction = fraction.trim_end_matches('0').trim_end_matches('.');
+            // With three places it would be refused again.
+            let zero = if may_lead(lead) && !rest.ends_with('0') { "0" } else { "" };
             format!(
-                "“{digits}” is ambiguous. Write {}{rest} or {fraction}.",
+                "“{digits}” is ambiguous. Write {}{rest} or {fraction}{zero}.",
                 lead.trim_start_matches('0')
             )
         }

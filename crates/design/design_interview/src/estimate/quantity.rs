@@ -151,6 +151,15 @@ mod tests {
     }
 
     #[test]
+    fn what_an_ambiguous_number_is_told_to_be_is_accepted() {
+        for text in ["20.833", "1.500", "999.001", "0,125", "1000,125"] {
+            let said = Rate.read(text).unwrap_err();
+            let advice = said.split_once("Write ").unwrap().1.trim_end_matches('.');
+            assert!(advice.split(" or ").all(|advised| Rate.read(advised).is_ok()), "{said}");
+        }
+    }
+
+    #[test]
     fn a_message_names_the_cause_and_what_would_be_right() {
         for (quantity, text, message) in [
             (Count, " ", "The field is empty. Write a number, such as 1,000 or 250M."),
