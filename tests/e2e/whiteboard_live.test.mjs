@@ -166,3 +166,19 @@ test("on a phone, the title's menu leads to text, SLOs, files and designs, and B
   await onBoard(page, "api,").waitFor();
   assert.deepEqual([await page.evaluate(() => document.documentElement.scrollWidth), complaints], [390, []]);
 });
+
+test("no arrow's words lie under the handle of a service", async () => {
+  const { page } = await newTab(STILL);
+  const both = SHOP.replace('from db"', 'from db", "write item to db"');
+  for (const place of ["160, -100", "180, -60", "200, -50", "200, -100", "170, 0"]) {
+    await page.goto(`${site}#/board?${linkTo(`${both}[places]\nflows.get = [0, 0]\nparts.api = [100, 0]\nparts.db = [${place}]\n`)}`);
+    await page.reload();
+    const handle = await boxOf(page.locator(".wb-plus > .f-outline"));
+    const rows = page.locator(".wb-board > svg .wb-diagram text", { hasText: /read|write/ });
+    for (const row of await rows.all()) {
+      const { x, y, width, height } = await boxOf(row);
+      const isApart = x >= handle.x + handle.width || handle.x >= x + width || y >= handle.y + handle.height || handle.y >= y + height;
+      assert.ok(isApart, place);
+    }
+  }
+});

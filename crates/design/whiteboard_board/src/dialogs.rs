@@ -5,6 +5,7 @@ use design::Design;
 use design_catalog::TEMPLATES;
 use std::rc::Rc;
 use web_sys::HtmlDialogElement;
+use whiteboard_editor::hub::Unfinished;
 use whiteboard_editor::surface;
 use whiteboard_review::page::sizing;
 use widgets::tag;
@@ -22,6 +23,7 @@ const KEYS: [(&str, &str); 4] = [
 pub struct Props {
     pub dialog: Dialog,
     pub design: Rc<Design>,
+    pub unfinished: Option<Unfinished>,
     pub send: Callback<Msg>,
 }
 
@@ -36,13 +38,17 @@ impl Component for Modal {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { dialog, design, send } = ctx.props();
+        let Props { dialog, design, unfinished, send } = ctx.props();
         let (title, note, body) = match dialog {
             Dialog::Keys => ("Keys", "On a Mac, press ⌘ in place of Ctrl.", keys()),
             Dialog::Size => (
                 "Sizes for this load",
                 "They are for the rates of the clients, without the slider. Only what has shards or replicas gets more.",
-                tag!(div).child(sizing::offer((design.clone(), send.reform(Msg::ApplySizes)))),
+                tag!(div)
+                    .maybe(unfinished.map(|text| {
+                        tag!(p, class: "own-older").text(text.note("These sizes are for"))
+                    }))
+                    .child(sizing::offer((design.clone(), send.reform(Msg::ApplySizes)))),
             ),
             Dialog::Templates => (
                 "Templates",

@@ -91,11 +91,11 @@ fn menu(props: &Props) -> Tag {
         |label, is_there: bool, msg| button(tag!(button, hidden: !is_there), label, &send, msg);
     let on_phone = |label, msg| button(tag!(button, class: "own-narrow"), label, &send, msg);
     let fold = |fold| Msg::Editor(ToEditor::Fold(fold));
-    let typed =
-        |event: Event| Msg::Title(event.target_unchecked_into::<HtmlInputElement>().value());
+    let value = |event: &Event| event.target_unchecked_into::<HtmlInputElement>().value();
     let title = tag!(input, "type": "text", "aria-label": "Title", placeholder: "Add a title", autocomplete: "off")
         .value(props.title.clone().into())
-        .changed(props.send.reform(typed));
+        .typed(props.send.reform(move |event: InputEvent| Msg::TypedTitle(value(&event))))
+        .changed(props.send.reform(move |event| Msg::Title(value(&event))));
     tag!(div, id: MENU, class: "own-menu", popover: "auto", role: "group", "aria-label": "Design")
         .child(title)
         .child(item("New design", has_design, Msg::File(FileMsg::Open(Design::default().write()))))
@@ -103,7 +103,11 @@ fn menu(props: &Props) -> Tag {
         .child(item("Templates", true, Msg::Dialog(Some(Dialog::Templates))))
         .child(tag!(hr))
         .children(file_buttons(&send))
-        .child(item("Save as a file", has_design, Msg::File(FileMsg::Save)))
+        .child(item(
+            "Save as a file",
+            has_design || props.status.unfinished.is_some(),
+            Msg::File(FileMsg::Save),
+        ))
         .child(item("Edit as text", props.status.fold != Some(Fold::Text), fold(Fold::Text)))
         .child(tag!(hr, hidden: props.is_empty))
         .child(item("SLOs and faults", has_design, fold(Fold::Run)))
@@ -128,6 +132,7 @@ fn share(props: &Props) -> Tag {
     } else {
         "Replays your changes up to this moment"
     };
+    let older = props.status.unfinished.map(|text| text.note("What you share has"));
     let items = [
         ("Copy link", link, true, ShareMsg::Link),
         ("Save the picture as PNG", "", true, ShareMsg::Picture("png")),
@@ -142,6 +147,7 @@ fn share(props: &Props) -> Tag {
         ("Save the report", "The review, as Markdown", props.has_traffic, ShareMsg::Report),
     ];
     tag!(div, id: SHARE, class: "own-menu", popover: "auto", role: "group", "aria-label": "Share")
+        .child(tag!(div).maybe(older.map(|words| tag!(p, class: "own-older").text(words))))
         .children(items.map(|(label, help, is_there, msg)| {
             button(tag!(button, hidden: !is_there), label, &send, Msg::Share(msg))
                 .child(tag!(small).text(help))

@@ -20,6 +20,7 @@ pub enum Msg {
     Edited(String),
     EditorShows(Status),
     Editor(ToEditor),
+    TypedTitle(String),
     Title(String),
     ApplySizes(Rc<Design>),
     /// Writes the faults by hand into the design.

@@ -44,7 +44,7 @@ impl Run {
     }
 
     pub fn is_empty(&self) -> bool {
-        self.design.flows.is_empty() && self.design.parts.is_empty() && self.design.notes.is_empty()
+        is_empty(&self.design)
     }
 
     pub fn has_traffic(&self) -> bool {
@@ -93,6 +93,10 @@ impl Run {
             ..reading
         })
     }
+}
+
+pub fn is_empty(design: &Design) -> bool {
+    design.flows.is_empty() && design.parts.is_empty() && design.notes.is_empty()
 }
 
 /// Writes faults of a live run into a design, whose run has an end. They move to its start, and keep their distances.

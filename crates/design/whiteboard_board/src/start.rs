@@ -1,8 +1,10 @@
 //! What an empty board offers.
 
 use crate::message::{Dialog, FileMsg, Msg, button};
-use design::Kind;
+use crate::run::is_empty;
+use design::{Design, Kind};
 use design_catalog::TEMPLATES;
+use lab_kit::web::library::Content;
 use whiteboard_editor::files;
 use whiteboard_editor::hub::ToEditor;
 use whiteboard_editor::library::LIBRARY;
@@ -29,7 +31,10 @@ pub fn draw(send: &Callback<Msg>) -> Tag {
             .clicked(send.reform(move |_| Msg::File(FileMsg::Open(text.to_owned()))))
     });
     let mut own = LIBRARY.all().into_iter().filter(|saved| saved.is_within("free"));
-    let latest = own.find(|saved| Some(saved.id) != LIBRARY.open_id()).map(|saved| {
+    let is_blank = |content: &Content| {
+        content.typed.is_none() && Design::read(&content.text).is_ok_and(|it| is_empty(&it))
+    };
+    let latest = own.find(|saved| !is_blank(&saved.content)).map(|saved| {
         let into = tag!(button, class: "plain").text(format!("Go on with “{}”", saved.name));
         button(into, "", send, Msg::Editor(ToEditor::Load(saved)))
     });

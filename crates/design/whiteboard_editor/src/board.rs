@@ -17,7 +17,10 @@ pub struct Board {
 impl Board {
     /// The design after a change, or the reason why the change is refused.
     pub fn edit(&self, change: &dyn Fn(&mut Edit)) -> Result<Edit, String> {
-        let edit = Edit::apply(&self.design, self.task.clone(), change)?;
+        let edit = Edit::apply(&self.design, self.task.clone(), &|edit| {
+            change(edit);
+            edit.drop_idle_options(&self.design);
+        })?;
         self.foul(&edit.design).map_or(Ok(edit), Err)
     }
 

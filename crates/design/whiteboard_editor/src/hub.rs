@@ -13,6 +13,8 @@ use yew::{Callback, Component, Context};
 #[derive(Clone)]
 pub enum ToEditor {
     Apply(Rc<Edit>),
+    /// The change that the field which is being typed in would make. It is saved, so that it outlives a reload.
+    Entering(Option<Rc<Edit>>),
     /// Makes this text the next version of the design.
     Replace(Rc<str>),
     /// Opens a menu, and with `true` gives it the focus.
@@ -20,6 +22,8 @@ pub enum ToEditor {
     Close,
     /// Puts one of My designs on the board.
     Load(Saved),
+    /// Gives one of them its new name for a title.
+    Renamed(Saved),
     Undo,
     Redo,
     /// Opens a fold, or closes it.
@@ -33,6 +37,33 @@ pub struct Status {
     pub can_redo: bool,
     pub fold: Option<Fold>,
     pub menu: Option<Menu>,
+    pub unfinished: Option<Unfinished>,
+}
+
+/// A typed text with a mistake. The page has an older design, so whatever judges or shares that must say so, or wait.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Unfinished {
+    pub line: Option<u32>,
+}
+
+impl Unfinished {
+    /// The label of a button that gives a verdict, while it waits.
+    pub const WAITING: &str = "Correct the text first";
+
+    fn cause(self) -> String {
+        let place = self.line.map(|line| format!(" in line {line}")).unwrap_or_default();
+        format!("Your text has a mistake{place}.")
+    }
+
+    /// The words for what goes on with the older design. The `subject` is such as “The link has”.
+    pub fn note(self, subject: &str) -> String {
+        format!("{} {subject} the last text without a mistake.", self.cause())
+    }
+
+    /// The words for what waits.
+    pub fn refusal(self) -> String {
+        self.cause() + " Correct or discard that text first."
+    }
 }
 
 /// What stands behind a disclosure.
@@ -55,6 +86,7 @@ pub struct Hub {
     /// The editor's task, and what it shows. Only the editor writes them.
     pub task: RefCell<Option<Rc<Design>>>,
     pub viewpoint: Cell<Viewpoint>,
+    pub(crate) typed: RefCell<Option<Rc<str>>>,
     pub editor: Port<ToEditor>,
     /// Begins to connect the service with this index.
     pub board: Port<usize>,
@@ -75,6 +107,11 @@ impl Hub {
     pub fn of(ctx: &Context<impl Component>) -> Rc<Hub> {
         let context = ctx.link().context::<SharedState>(Callback::noop());
         context.map(|(state, _)| state.get()).unwrap_or_default()
+    }
+
+    /// The text for a file: what the user has typed over a design's text, or else that text.
+    pub fn latest_text(&self, text: &Rc<str>) -> Rc<str> {
+        self.typed.borrow().as_ref().unwrap_or(text).clone()
     }
 
     /// The thing whose panel is open.

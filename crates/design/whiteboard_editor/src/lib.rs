@@ -20,6 +20,7 @@ pub mod hub;
 pub mod library;
 pub mod manual;
 mod menu;
+mod merge;
 #[cfg(feature = "view")]
 pub mod my_designs;
 mod options;

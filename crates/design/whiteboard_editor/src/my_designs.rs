@@ -17,8 +17,9 @@ pub fn my_designs(text: Rc<str>, task: Option<(Rc<Design>, Rc<str>)>, hub: Rc<Hu
     let slot_of = move |text: String| {
         Ok(slot(&Design::read(&text).map_err(|why| why.to_string())?, task.as_deref()))
     };
-    let on_open = move |saved| {
-        hub.editor.listener().expect("the page draws the editor").emit(ToEditor::Load(saved));
-    };
-    html!(<Dialog kind={&DESIGNS} {words} {text} {start} {within} {slot_of} {on_open} />)
+    let send = Callback::from(move |msg| {
+        hub.editor.listener().expect("the page draws the editor").emit(msg);
+    });
+    let (on_open, on_rename) = (send.reform(ToEditor::Load), send.reform(ToEditor::Renamed));
+    html!(<Dialog kind={&DESIGNS} {words} {text} {start} {within} {slot_of} {on_open} {on_rename} />)
 }

@@ -29,6 +29,7 @@ pub fn text_editor(
     label: &'static str,
     text: AttrValue,
     mistakes: &[Mistake],
+    discard: Tag,
     on_text: Callback<String>,
 ) -> Html {
     let lines = text
@@ -51,10 +52,11 @@ pub fn text_editor(
         let place = line.map(|line| format!("Line {line}: ")).unwrap_or_default();
         Refusal(place + message, Section::of_line(&text, *line)).write(tag!(p))
     });
+    let discard = mistakes.first().map(|_| tag!(div).child(discard));
     tag!(div, class: "text-editor")
         .child(
             tag!(div, class: "text-editor-sheet").child(copy).child(area.value(text.clone()).typed(typed)),
         )
-        .child(tag!(div, id: "text-editor-problem", role: "status", tabindex: mistakes.first().map(|_| "0")).children(said))
+        .child(tag!(div, id: "text-editor-problem", role: "status", tabindex: mistakes.first().map(|_| "0")).children(said).maybe(discard))
         .into()
 }

@@ -8,6 +8,7 @@ use lab_kit::measure::numbers::{amount, bytes, count, duration};
 use std::rc::Rc;
 use whiteboard_editor::board::Board;
 use whiteboard_editor::hint;
+use whiteboard_editor::hub::Unfinished;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -22,12 +23,15 @@ pub struct Props {
     pub problem: Rc<Problem>,
     /// It is empty before the first edit.
     pub text: Rc<str>,
+    /// What is typed over it, and is not yet part of it.
+    pub typed: String,
     /// The requirements that were asked for, in words.
     pub slos: Vec<String>,
     pub budget: Option<u32>,
     /// Whether the first drawing has been handed in.
     pub is_scored: bool,
     pub on_text: Callback<String>,
+    pub on_typed: Callback<String>,
     pub on_first_design: Callback<()>,
     pub on_done: Callback<()>,
 }
@@ -57,9 +61,10 @@ impl Status {
 
 #[component]
 pub fn DesignStep(props: &Props) -> Html {
-    let Props { problem, text, on_text, .. } = props;
+    let Props { problem, text, typed, on_text, on_typed, .. } = props;
     let status = use_memo((text.clone(), problem.clone()), Status::of);
     let ready = || ("Each call reaches its data.".to_owned(), READY.to_owned());
+    let unfinished = use_state_eq(|| None::<Unfinished>);
     let (state, advice) = status.obstacle.clone().unwrap_or_else(ready);
     let next = tag!(p, id: "design-next", role: "status", "data-ready": status.obstacle.is_none())
         .child(tag!(b).text(state))
@@ -78,8 +83,9 @@ pub fn DesignStep(props: &Props) -> Html {
         .child(tag!(p, class: "tone-soft").text(scope(problem)))
         .child(requirements(&props.slos))
         .into();
-    let foot: Html = foot(props, status.obstacle.is_none()).into();
-    html!(<Workbench text={text.clone()} {problem} {on_text} budget={props.budget} {top} {foot} />)
+    let foot: Html = foot(props, status.obstacle.is_none(), *unfinished).into();
+    let on_unfinished = move |text| unfinished.set(text);
+    html!(<Workbench text={text.clone()} typed={typed.clone()} {problem} {on_text} {on_typed} {on_unfinished} budget={props.budget} {top} {foot} />)
 }
 
 /// A line of the checklist, with the figures that a service is sized by.
@@ -119,7 +125,8 @@ fn requirements(slos: &[String]) -> Tag {
         .child(tag!(ul).children(lines))
 }
 
-fn foot(props: &Props, is_ready: bool) -> Tag {
+fn foot(props: &Props, is_ready: bool, unfinished: Option<Unfinished>) -> Tag {
+    let is_ready = is_ready && unfinished.is_none();
     let (problem, on_text, on_first_design) =
         (props.problem.clone(), props.on_text.clone(), props.on_first_design.clone());
     let take = tag!(button).text("Start from a first design").on_click(move |_| {
@@ -135,8 +142,13 @@ fn foot(props: &Props, is_ready: bool) -> Tag {
     let is_structure = props.problem.rubric.is_some();
     let warning =
         tag!(small, hidden: !is_structure || props.is_scored || !is_ready).text(FIRST_PRESS);
+    let label = match unfinished {
+        Some(_) => Unfinished::WAITING,
+        None if is_structure => "Size it",
+        None => "Start the deep dive",
+    };
     let done = tag!(button, class: "go", disabled: !is_ready, "aria-describedby": "design-next")
-        .text(if is_structure { "Size it" } else { "Start the deep dive" })
+        .text(label)
         .clicked(props.on_done.reform(drop));
     tag!(div, class: "design-foot").child(warning).child(stuck).child(done)
 }

@@ -7,7 +7,6 @@ use design_size::{Limit, Sheet};
 use whiteboard_picture::draw::reading::Reading;
 use whiteboard_picture::draw::stage::Board;
 use whiteboard_picture::draw::{rect, stickies};
-use whiteboard_picture::places::pins;
 use whiteboard_review::page::sizing;
 use widgets::diagram::Canvas;
 use widgets::path::length;
@@ -52,9 +51,6 @@ fn with_limits(text: &str, is_structure: bool, limits: &[Limit]) -> Tag {
         .child(stickies::draw(&board.layout.stickies))
     };
     tag!(div, class: "mock-diagram wb-picture")
-        .child(picture("picture mock-wide", Board::printed(&reading)))
-        .child(picture(
-            "picture mock-narrow",
-            Board::endless(&reading, &pins(design), Canvas::NARROW),
-        ))
+        .child(picture("picture mock-wide", Board::printed(&reading, Canvas::WIDE)))
+        .child(picture("picture mock-narrow", Board::printed(&reading, Canvas::NARROW)))
 }

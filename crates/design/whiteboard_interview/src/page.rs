@@ -262,13 +262,17 @@ fn design(form: Form<'_>, problem: Rc<Problem>) -> Html {
     // An edited design must be handed in again.
     let on_text =
         form.edit(|attempt, text: String| (attempt.design, attempt.step) = (text, Step::Design));
-    let on_first_design = form.edit(|attempt, ()| attempt.took_first_design = true);
+    let (typed, on_typed) =
+        (form.attempt.unfinished.clone(), form.edit(|attempt, text| attempt.unfinished = text));
+    let on_first_design = form.edit(|attempt, ()| {
+        (attempt.took_first_design, attempt.unfinished) = (true, String::new());
+    });
     let on_done = match problem.rubric {
         Some(_) => form.edit_and_focus(Some(".mock h1".to_owned()), |attempt, ()| attempt.size()),
         None => form.go_to(Step::DeepDive),
     };
     let is_scored = !form.attempt.first_drawing.is_empty();
-    html!(<DesignStep {problem} {text} slos={known.notes()} budget={known.budget()} {is_scored} {on_text} {on_first_design} {on_done} />)
+    html!(<DesignStep {problem} {text} {typed} slos={known.notes()} budget={known.budget()} {is_scored} {on_text} {on_typed} {on_first_design} {on_done} />)
 }
 
 fn deep_dive(form: Form<'_>, problem: Rc<Problem>) -> Html {

@@ -41,7 +41,7 @@ pub struct Kept {
     pub damage: Option<&'static str>,
     /// Whether another tab's attempt waits to be drawn. One press can send several edits, and none of them fits it.
     pub is_unseen: bool,
-    /// How often another tab has changed the deep dive, which must then be mounted again.
+    /// How often another tab has changed the deep dive or an unfinished text. Their step must then be mounted again.
     pub generation: u32,
     pub has_failed: bool,
 }
@@ -66,7 +66,9 @@ impl Kept {
         if is_same_work {
             self.attempt.clock.seconds = stored.clock.seconds;
         } else {
-            self.generation += u32::from(stored.deep_dive != self.attempt.deep_dive);
+            let Attempt { deep_dive, unfinished, .. } = &self.attempt;
+            self.generation +=
+                u32::from(stored.deep_dive != *deep_dive || stored.unfinished != *unfinished);
             (self.attempt, self.damage, self.is_unseen) = (stored, None, true);
         }
     }

@@ -8,6 +8,7 @@ use kernel::Tone;
 use lab_kit::measure::numbers::count;
 use lab_kit::view::workspace::SharedState;
 use std::rc::Rc;
+use whiteboard_editor::hub::{Hub, Status, Subscription, Unfinished};
 use whiteboard_editor::{Editor, surface};
 use whiteboard_picture::draw::reading::Reading;
 use whiteboard_picture::draw::size::Measured;
@@ -25,6 +26,11 @@ pub struct Props {
     pub text: Rc<str>,
     pub problem: Rc<Problem>,
     pub on_text: Callback<String>,
+    /// What is typed, and is not yet part of the design. It may be empty.
+    pub typed: String,
+    pub on_typed: Callback<String>,
+    /// Hears whether that has a mistake.
+    pub on_unfinished: Callback<Option<Unfinished>>,
     /// The dollars a month that all components may cost.
     #[prop_or_default]
     pub budget: Option<u32>,
@@ -39,6 +45,7 @@ pub struct Workbench {
     size: Measured,
     /// What board and editor share.
     shared: SharedState,
+    _status: Subscription<Status>,
 }
 
 impl Component for Workbench {
@@ -47,12 +54,14 @@ impl Component for Workbench {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Workbench {
-        let props = ctx.props();
+        let (props, shared) = (ctx.props(), SharedState::default());
+        let on_status = props.on_unfinished.reform(|status: Status| status.unfinished);
         Workbench {
             reading: reading(props),
             rules: Rc::new(props.problem.board_rules()),
             size: Measured::default(),
-            shared: SharedState::default(),
+            _status: shared.get::<Hub>().status.listen(on_status),
+            shared,
         }
     }
 
@@ -78,7 +87,7 @@ impl Component for Workbench {
         );
         let editor = html! {
             <Editor design={&model.design} text={model.text.clone()} task={Some(self.rules.clone())}
-                on_text={&props.on_text} is_sketch=true />
+                on_text={&props.on_text} typed={props.typed.clone()} on_typed={&props.on_typed} is_sketch=true />
         };
         let side = tag!(div, class: "workbench-side")
             .child(tag!(div, class: "workbench-top").child(props.top.clone()))

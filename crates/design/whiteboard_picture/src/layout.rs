@@ -167,7 +167,8 @@ impl Sizes {
     fn endless(sheet: &mut Sheet, grid: &Grid, margins: Margins) -> Sizes {
         let has_notes = sheet.is_roomy.unwrap_or(grid.places.len() < CROWDED) || sheet.is_printed;
         let (pitch, side, label) = match (sheet.is_wide, has_notes) {
-            _ if sheet.is_printed => ([216.0, 124.0], 52.0, [152.0, NAME_AND_NOTE]),
+            (true, _) if sheet.is_printed => ([216.0, 124.0], 52.0, [152.0, NAME_AND_NOTE]),
+            (false, _) if sheet.is_printed => ([68.0, 156.0], 30.0, [NAME_AND_NOTE, 98.0]),
             (true, true) => ([150.0, 104.0], 52.0, [126.0, NAME_AND_NOTE]),
             (true, false) => ([124.0, 54.0], 26.0, [106.0, NAME]),
             (false, true) => ([60.0, 128.0], 30.0, [NAME_AND_NOTE, 70.0]),

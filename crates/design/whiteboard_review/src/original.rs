@@ -3,6 +3,7 @@
 //! The address carries the original, so a reload and the receiver of a link have it. An address without room for it
 //! has its fingerprint, which finds it in My designs.
 
+use design::edit::Edit;
 use design::{Design, differences};
 use design_review::Address;
 use design_sim::gauges::cost;
@@ -25,6 +26,17 @@ pub struct Original {
 
 fn reference(text: &str) -> String {
     format!("{SAVED}{:x}", Fingerprint::of(&text))
+}
+
+/// An original with the title, the notes and the places of a later design. No run depends on these.
+fn restored(original: &str, later: &Design) -> Option<String> {
+    let old = Design::read(original).ok()?;
+    let relabelled = Edit::apply(&old, None, &|edit| {
+        let Design { title, notes, places, .. } = later.clone();
+        (edit.design.title, edit.design.notes, edit.design.places) = (title, notes, places);
+    });
+    let relabelled = relabelled.ok().filter(|edit| edit.design != old);
+    Some(relabelled.map_or_else(|| original.to_owned(), |edit| edit.design.rewrite(original)))
 }
 
 /// Whether the original of an address is only in this browser.
@@ -53,7 +65,12 @@ impl Original {
         let version = Fingerprint::of(&text);
         self.text = given
             .or_else(|| self.of_versions.get(&version).cloned())
-            .filter(|original| **original != *text && Design::read(original).is_ok());
+            .filter(|original| **original != *text)
+            .filter(|original| {
+                let restored =
+                    Design::read(text).ok().and_then(|design| restored(original, &design));
+                restored.is_some_and(|restored| restored != text)
+            });
         let original = self.text.as_ref()?;
         self.of_versions.insert(version, original.clone());
         let packed = pack(original);
@@ -61,9 +78,13 @@ impl Original {
         Some(if fits { packed } else { reference(original) })
     }
 
+    /// The text that takes back the [`Original::changes`].
+    pub fn restored(&self, design: &Design) -> Option<String> {
+        restored(self.text.as_ref()?, design)
+    }
+
     pub fn changes(&self, design: &Design) -> Option<Changes> {
-        let old = Design::read(self.text.as_ref()?).ok()?;
-        let old = Design { title: design.title.clone(), ..old };
+        let old = Design::read(&self.restored(design)?).ok()?;
         let [now, mut before] =
             [(design, &old), (&old, design)].map(|(own, other)| differences::each(own, other));
         let mut lines = Vec::from_iter(now.into_iter().map(|line| {

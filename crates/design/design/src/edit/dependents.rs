@@ -2,7 +2,7 @@
 
 use super::{Edit, Spot};
 use crate::mistake::{Flaw, Place};
-use crate::schema::{Design, Fault, Part, Product, Setting, Stack, StepOption};
+use crate::schema::{Design, Fault, Options, Part, Product, Setting, Stack, StepOption};
 
 /// The options that need another option, an earlier step, or a certain component.
 const DEPENDENTS: [StepOption; 11] = {
@@ -30,6 +30,42 @@ fn is_chosen(before: &Design, after: &Design, option: StepOption) -> bool {
 }
 
 impl Edit {
+    /// Turns off what the change has left without effect, such as a backoff without retries.
+    pub fn drop_idle_options(&mut self, before: &Design) {
+        let has_attempts = |options: &Options| options.retries > 0 || options.hedge.is_some();
+        // Positions mean the same steps only while none is added or removed.
+        let is_aligned = before.steps().count() == self.design.steps().count();
+        for (step, old) in self.steps().zip(before.steps()).filter(|_| is_aligned) {
+            let options = &mut step.options;
+            if step.verb == old.verb && options.retries == 0 && old.options.retries > 0 {
+                options.set(StepOption::BackoffCap, None);
+                options.set(StepOption::Backoff, None);
+            }
+            if step.verb == old.verb && has_attempts(&old.options) {
+                options.has_budget &= has_attempts(options);
+            }
+        }
+        for (flow, old) in self.design.flows.iter_mut().zip(&before.flows) {
+            // Users who stay online also wait before they reconnect.
+            let has_retried = flow.name == old.name && old.retries > 0 && flow.receives.is_none();
+            if has_retried && flow.retries == 0 {
+                (flow.backoff, flow.backoff_cap) = (None, None);
+            }
+        }
+        for at in 0..self.design.parts.len() {
+            let part = &self.design.parts[at];
+            let Some(old) = before.part(&part.name) else { continue };
+            let idle = [
+                (Setting::Sync, before.copies(old) > 1 && self.design.copies(part) == 1),
+                (Setting::Stall, old.get(Setting::Stalls) > 0 && part.get(Setting::Stalls) == 0),
+            ];
+            let part = &mut self.design.parts[at];
+            for (setting, _) in idle.into_iter().filter(|(_, is_idle)| *is_idle) {
+                part.set(setting, part.defaults().get(setting));
+            }
+        }
+    }
+
     /// Turns off the options that the change has made impossible. Any other flaw refuses the change.
     pub(super) fn settle_options(&mut self, before: &Design) -> Result<(), String> {
         let is_void =

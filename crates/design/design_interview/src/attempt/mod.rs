@@ -66,6 +66,9 @@ pub struct Attempt {
     pub api: Choices,
     /// The design of step 4. It is empty until the first edit.
     pub design: String,
+    /// What is typed over it and is not yet part of it, such as a text with a mistake.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub unfinished: String,
     /// That design at the first press of *Size it*, and at the latest. The first is scored.
     pub first_drawing: String,
     pub sized: String,
@@ -147,9 +150,10 @@ impl Attempt {
     pub fn for_link(&self) -> Attempt {
         let mut sent = Attempt { design: self.final_design().to_owned(), ..self.clone() };
         sent.typed.retain(|(key, _)| self.checked.contains(key));
-        (sent.first_drawing, sent.sized) = Default::default();
+        (sent.first_drawing, sent.sized, sent.unfinished) = Default::default();
         sent.deep_dive.design.clear();
         sent.deep_dive.draft.clear();
+        sent.deep_dive.unfinished.clear();
         sent
     }
 

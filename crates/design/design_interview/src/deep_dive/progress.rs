@@ -17,6 +17,9 @@ pub struct Progress {
     pub design: String,
     /// The repair of the last question, as far as it is drawn. It may be empty.
     pub draft: String,
+    /// What is typed over that repair and is not yet part of it, such as a text with a mistake.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub unfinished: String,
     /// What the latest check of that repair has found wrong, in lines.
     pub rejection: Option<String>,
     /// The grades of the first drawing and of the final design. They are empty until the deep dive is over.

@@ -23,6 +23,8 @@ pub enum Command {
     BeginFix,
     WatchAgain,
     Edit(String),
+    /// Sets [`Progress::unfinished`].
+    Type(String),
     Check,
     Hint,
     ShowFix,
@@ -236,6 +238,9 @@ impl Session {
             (Command::Edit(text), Phase::Fix, _) => {
                 (self.progress.draft, work.attempt) = (text, None)
             }
+            (Command::Type(text), Phase::Fix, _) if text != self.progress.unfinished => {
+                (self.progress.unfinished, work.attempt) = (text, None)
+            }
             (Command::Check, Phase::Fix, _) => {
                 (work.attempt, work.check) = (Some(Repair::Fixed), Job::Idle)
             }
@@ -249,7 +254,8 @@ impl Session {
                 }
                 (self.subject, self.work) = (self.next_subject(), Work::default());
                 self.text = self.progress.final_design(&self.text).into();
-                (self.progress.draft, self.progress.rejection) = (String::new(), None);
+                (self.progress.draft, self.progress.unfinished) = Default::default();
+                self.progress.rejection = None;
                 self.progress.rounds.push(Round::default());
             }
             _ => return,

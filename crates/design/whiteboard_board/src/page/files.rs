@@ -30,7 +30,11 @@ impl Page {
                 self.show_review(next == Next::Review);
             }
             FileMsg::Imported(None) => {}
-            FileMsg::Save => files::save(&self.run.design.title, &text),
+            FileMsg::Save => files::save(&self.run.design.title, &self.hub().latest_text(&text)),
+            // The page that compares has no editor, which would say that the design is an older one.
+            FileMsg::Compare if let Some(unfinished) = self.editor.unfinished => {
+                self.notify(Notice::Failure(unfinished.refusal()));
+            }
             FileMsg::Compare => {
                 let first = &self.opened.1;
                 let has_traffic = Design::read(first).is_ok_and(|design| !design.flows.is_empty());
@@ -72,9 +76,11 @@ impl Page {
             false => self.moment(),
         };
         let (link, send) = ((self.host.link)(address.write()), self.callbacks.send.clone());
+        let older = self.editor.unfinished.map(|text| text.note("The copied link has"));
         spawn_local(async move {
             send.emit(Msg::Notify(Some(match clipboard::copy(&link).await {
                 false => Notice::Link(link),
+                true if let Some(words) = older => Notice::Failure(words),
                 true if link.len() <= ADDRESS_MAX => Notice::Brief("The link is copied."),
                 true => Notice::Failure(
                     "The link is copied, but chat and mail may cut one so long. “Save as a file” is in the title’s menu.".to_owned(),

@@ -144,7 +144,12 @@ impl Component for Page {
             Msg::EditorShows(status) if status == self.editor => return false,
             Msg::EditorShows(status) => self.editor = status,
             Msg::Editor(msg) => self.tell_editor(msg),
-            Msg::Title(title) => self.edit(&|edit| title.trim().clone_into(&mut edit.design.title)),
+            Msg::TypedTitle(title) => {
+                let edit = self.board().edit(&|edit| retitle(edit, &title));
+                self.tell_editor(ToEditor::Entering(edit.ok().map(Rc::new)));
+                return false;
+            }
+            Msg::Title(title) => self.edit(&|edit| retitle(edit, &title)),
             Msg::ApplySizes(sized) => {
                 self.dialog = None;
                 self.edit(&|edit| edit.design.parts.clone_from(&sized.parts));
@@ -201,8 +206,12 @@ impl Page {
         self.hub().editor.listener().expect("the page draws the editor").emit(msg);
     }
 
+    fn board(&self) -> Board {
+        Board { design: self.run.design.clone(), task: None }
+    }
+
     fn edit(&mut self, change: &dyn Fn(&mut Edit)) {
-        match (Board { design: self.run.design.clone(), task: None }).edit(change) {
+        match self.board().edit(change) {
             Ok(edit) => self.tell_editor(ToEditor::Apply(Rc::new(edit))),
             Err(why) => self.notify(Notice::Failure(why)),
         }
@@ -218,6 +227,10 @@ impl Page {
         let send = self.callbacks.send.clone();
         Timeout::new(ms, move || send.emit(msg))
     }
+}
+
+fn retitle(edit: &mut Edit, title: &str) {
+    title.trim().clone_into(&mut edit.design.title);
 }
 
 fn listen_for_help(send: Callback<Msg>) -> EventListener {

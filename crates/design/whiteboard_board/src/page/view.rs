@@ -34,7 +34,7 @@ impl Page {
             .child(self.work())
             .child(tag!(div).child(review.key(self.opened.0)))
             .child(tag!(div, class: "own-notice", role: "status").maybe(self.notice()))
-            .child(tag!(div).maybe(self.dialog.map(|dialog| html!(<Modal {dialog} design={&run.design} {send} />))))
+            .child(tag!(div).maybe(self.dialog.map(|dialog| html!(<Modal {dialog} design={&run.design} unfinished={self.editor.unfinished} {send} />))))
             .child(tag!(div).maybe(import));
         tag!(div, class: "own-page").child(header).child(main)
     }
@@ -79,6 +79,7 @@ impl Page {
             review::draw(review::Props {
                 design: self.run.design.clone(),
                 text: self.run.live.text(),
+                unfinished: self.editor.unfinished,
                 is_graded: self.run.design.brief.is_some(),
                 is_shown: self.is_reviewing(),
                 requests: self.reviews,

@@ -16,7 +16,7 @@ mod step;
 pub use add::add;
 #[cfg(feature = "view")]
 pub use next::loose_end;
-pub use next::{next, unread};
+pub use next::{broken_flow, next, unread};
 pub use run::{regions, run};
 pub use step::step;
 

@@ -20,6 +20,12 @@ pub fn next(board: &Board, endpoint: usize) -> Option<Next> {
     found.find(|next| !next.offers.is_empty()).or_else(|| loose_end(board))
 }
 
+/// The next change for a flow that leads nowhere, or that does not do what it promises.
+pub fn broken_flow(board: &Board) -> Option<Next> {
+    let form = Form::new(board);
+    promise(&form, 0).or_else(|| service(&form, 0))
+}
+
 /// The next change for a component that has no use yet.
 pub fn loose_end(board: &Board) -> Option<Next> {
     let form = Form::new(board);

@@ -43,7 +43,8 @@ impl Drawing<'_> {
         tag!(div, class: "editor")
             .child(self.pane("editor-card", "Settings", body, Msg::CloseCard))
             .child(self.pane("editor-source", "Text", text, Msg::Fold(Fold::Text)))
-            .child(tag!(div, class: "editor-notice").maybe(self.notice()))
+            .child(self.notice())
+            .child(self.problems())
             .child(tag!(p, class: "unseen", role: "status").text(self.editor.said.clone()))
             .into()
     }

@@ -2,13 +2,14 @@
 
 use super::Msg;
 use super::layout::{Drawing, truth};
+use crate::hub::ToEditor;
 use crate::manual::{Refusal, VALUES};
 use crate::menu::{Control, Field, Number, Offer, Setter};
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use widgets::tag;
 use widgets::tag::Tag;
-use yew::{Event, TargetCast};
+use yew::{Callback, Event, InputEvent, TargetCast};
 
 fn typed(event: &Event) -> String {
     event.target_unchecked_into::<HtmlInputElement>().value()
@@ -133,20 +134,33 @@ impl Drawing<'_> {
         let (less, more) =
             (step("less", "−", scale.less(value)), step("more", "+", scale.more(value)));
         let input = tag!(input, id: id.to_owned(), "type": "text", inputmode: "decimal", autocomplete: "off", "aria-label": name)
-            .value(scale.write(value).into())
-            .changed(self.send.reform(move |event| message(scale.read(&typed(&event), value))));
+            .value(scale.write(value).into());
+        let input = self.listening(input, move |text| message(scale.read(&text, value)));
         tag!(div, class: "editor-number-field").child(less).child(input).child(more)
     }
 
     fn entry(&self, id: &str, label: &str, value: String, set: Setter<String>) -> Tag {
         let label = label.to_owned();
-        let message = move |event| {
-            let text = typed(&event);
-            Msg::Set(label.clone(), text.clone(), set(text).map(Rc::new))
-        };
-        tag!(input, id: id.to_owned(), "type": "text", autocapitalize: "off", autocomplete: "off", spellcheck: "false",
+        let message =
+            move |text: String| Msg::Set(label.clone(), text.clone(), set(text).map(Rc::new));
+        let input = tag!(input, id: id.to_owned(), "type": "text", autocapitalize: "off", autocomplete: "off", spellcheck: "false",
             autocorrect: "off")
-            .value(value.into())
-            .changed(self.send.reform(message))
+            .value(value.into());
+        self.listening(input, message)
+    }
+
+    /// A field that sets its value when the user leaves it. Until then, each keystroke is saved.
+    fn listening(&self, input: Tag, message: impl Fn(String) -> Msg + 'static) -> Tag {
+        let message = Callback::from(message);
+        let set = message.clone();
+        let entering = move |event: InputEvent| {
+            let Msg::Set(.., Ok(edit)) = message.emit(typed(&event)) else {
+                return Msg::Board(ToEditor::Entering(None));
+            };
+            Msg::Board(ToEditor::Entering(Some(edit)))
+        };
+        input
+            .typed(self.send.reform(entering))
+            .changed(self.send.reform(move |event| set.emit(typed(&event))))
     }
 }

@@ -1,17 +1,13 @@
 //! The editor as a whole: what stands in it, and in which order.
 
-use super::{Editor, Fold, Msg, Props, Version, focus};
+use super::{Editor, Fold, Msg, Props, focus};
 use crate::board::Board;
-use crate::files;
-use crate::hub::ToEditor;
-use crate::library::DESIGNS;
 use crate::manual::DESIGN_FILE;
 use crate::menu;
 use crate::text_editor::text_editor;
 use crate::viewpoint::Menu;
 use design::edit::Thing;
 use lab_kit::web::browser::command_key;
-use lab_kit::web::library::Warning;
 use whiteboard_picture::draw::colour;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -99,7 +95,8 @@ impl Drawing<'_> {
         };
         tag!(section, class: "editor", "aria-label": "Editor")
             .pressed(escape.into())
-            .maybe(self.notice())
+            .child(self.notice())
+            .child(self.problems())
             .child(tag!(div).child(body))
             .child(tag!(p, class: "unseen", role: "status").text(self.editor.said.clone()))
             .into()
@@ -117,8 +114,8 @@ impl Drawing<'_> {
                 Some(Msg::CloseCard),
             ));
         }
-        let Editor { history, typed, .. } = self.editor;
-        let undo = (history.can_undo() || typed.is_some()).then_some(Msg::Undo);
+        let history = &self.editor.history;
+        let undo = history.can_undo().then_some(Msg::Undo);
         let redo = history.can_redo().then_some(Msg::Redo);
         let done = |msg| {
             tag!(button, id: "editor-done", class: "small").text("Done").clicked(self.on(msg))
@@ -126,48 +123,6 @@ impl Drawing<'_> {
         row.child(self.sign("editor-undo".to_owned(), "Undo".to_owned(), "↶", undo))
             .child(self.sign("editor-redo".to_owned(), "Redo".to_owned(), "↷", redo))
             .maybe(back.map(done))
-    }
-
-    pub fn notice(&self) -> Option<Tag> {
-        self.about_saving().or_else(|| self.about_text())
-    }
-
-    /// The first warning about the design's text that the user has not hidden.
-    fn about_text(&self) -> Option<Tag> {
-        let all = design::warnings(&self.editor.history.present().text);
-        let warning = all.into_iter().find(|it| !self.editor.ignored.contains(&it.message))?;
-        let words = tag!(p).text(format!("Warning in the text, {warning}"));
-        let (label, hide) = ("Hide this warning".to_owned(), Some(Msg::Ignore(warning.message)));
-        let row = tag!(div, class: "editor-warning", role: "status").child(words);
-        Some(row.child(self.sign("editor-dismiss".to_owned(), label, "×", hide)))
-    }
-
-    /// A warning about saving, or else the offer of the latest design.
-    fn about_saving(&self) -> Option<Tag> {
-        let hide = |label: &str| {
-            self.sign("editor-dismiss".to_owned(), label.to_owned(), "×", Some(Msg::Dismiss))
-        };
-        let Some(warning) = &self.editor.warning else {
-            let load = Msg::Board(ToEditor::Load(
-                self.editor.draft.clone().filter(|_| !self.props.is_card)?,
-            ));
-            let offer = tag!(button).text("Open your last saved design").clicked(self.on(load));
-            return Some(
-                tag!(div, class: "editor-draft").child(offer).child(hide("Hide this offer")),
-            );
-        };
-        let row = tag!(div, class: "editor-warning", role: "alert").key("warning");
-        let words = warning.words(&DESIGNS);
-        Some(match warning {
-            Warning::Copied(_) => row.child(tag!(p).text(words)).child(hide("Hide this note")),
-            Warning::Unsaved(_) => {
-                let Version { design, text, .. } = self.editor.history.present().clone();
-                let text = self.editor.typed.as_ref().map_or(text, |(typed, _)| typed.clone());
-                let save = tag!(button, class: "small")
-                    .on_click(move |_| files::save(&design.title, &text));
-                row.child(tag!(p, class: "error").text(words)).child(save.text("Save to a file"))
-            }
-        })
     }
 
     /// The row that chooses among the endpoints.
@@ -231,17 +186,16 @@ impl Drawing<'_> {
     }
 
     pub fn text(&self, head: Tag) -> Tag {
-        let (text, problem) = match &self.editor.typed {
-            Some((text, problem)) => (text.clone(), Some(problem)),
-            None => (self.editor.history.present().text.clone(), None),
-        };
+        let present = self.editor.history.present();
         let note = "The last text without a mistake counts. An edit on the board changes only its own lines. ";
         let note = tag!(p, class: "editor-note").text(note).child(DESIGN_FILE.link());
-        tag!(div).child(head).child(note).child(text_editor(
+        let editor = text_editor(
             "The design as text",
-            text.into(),
-            problem.map_or(&[], Vec::as_slice),
+            present.latest_text().clone().into(),
+            present.typed.as_ref().map_or(&[], |typed| &typed.mistakes),
+            self.discard_button(),
             self.send.reform(Msg::Typed),
-        ))
+        );
+        tag!(div).changed(self.send.reform(|_| Msg::Paused)).child(head).child(note).child(editor)
     }
 }

@@ -5,22 +5,23 @@ mod fields;
 pub mod focus;
 mod layout;
 mod navigation;
+mod notices;
 mod outline;
 mod panel;
 mod saving;
 mod versions;
 
 use super::history::History;
-use super::hub::{Fold, Hub, Status, Subscription, ToCharts, ToEditor};
+use super::hub::{Fold, Hub, Status, Subscription, ToCharts, ToEditor, Unfinished};
 use super::viewpoint::{Menu, Viewpoint};
 use design::edit::Edit;
 use design::{Design, Mistake};
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
-use gloo::timers::callback::Timeout;
 use lab_kit::web::library::{Saved, Warning};
 use saving::Document;
 use std::cell::Cell;
 use std::rc::Rc;
+use versions::Typing;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, TargetCast};
@@ -39,6 +40,11 @@ pub struct Props {
     /// Whether it stands outside the lab, without a run. It then saves nothing, and offers no missing step.
     #[prop_or_default]
     pub is_sketch: bool,
+    /// What the page of a sketch keeps beside its text: what is typed, and is not yet part of the design. It may be empty.
+    #[prop_or_default]
+    pub typed: String,
+    #[prop_or_default]
+    pub on_typed: Callback<String>,
     /// Whether it is a card over the canvas, which shows only what is selected.
     #[prop_or_default]
     pub is_card: bool,
@@ -52,8 +58,25 @@ pub struct Props {
 struct Version {
     design: Rc<Design>,
     text: Rc<str>,
+    typed: Option<Rc<Typed>>,
     /// Where it is saved. Undo may lead back to another design, which must not overwrite this one.
     document: Rc<Document>,
+}
+
+/// A text that was typed over that of a design, and is no design itself.
+struct Typed {
+    text: Rc<str>,
+    mistakes: Vec<Mistake>,
+}
+
+impl Version {
+    fn first(design: Rc<Design>, text: Rc<str>, saved: Option<Saved>) -> Version {
+        Version { design, document: Document::new(&text, saved), text, typed: None }
+    }
+
+    fn latest_text(&self) -> &Rc<str> {
+        self.typed.as_ref().map_or(&self.text, |typed| &typed.text)
+    }
 }
 
 thread_local! {
@@ -80,6 +103,8 @@ pub enum Msg {
     Undo,
     Redo,
     Typed(String),
+    Paused,
+    DiscardTyped,
     Dismiss,
     /// The message of a warning about the text.
     Ignore(String),
@@ -99,10 +124,10 @@ pub struct Editor {
     machine: u64,
     /// The label of a field, and why its value was refused.
     complaint: Option<(String, String)>,
-    /// A typed text that is no design.
-    typed: Option<(Rc<str>, Vec<Mistake>)>,
-    /// The timer of the last keystroke. While it is there, typing amends the present version.
-    typing: Option<Timeout>,
+    typing: Typing,
+    on_pause: Callback<()>,
+    /// The text with the note, name or number that is being typed in a field. It is only saved.
+    entering: Option<Rc<str>>,
     /// An earlier draft that the user may go on with.
     draft: Option<Saved>,
     warning: Option<Warning>,
@@ -134,17 +159,20 @@ fn listen_to_keys(send: Callback<Msg>) -> EventListener {
     })
 }
 
+impl Editor {
+    fn unfinished(&self) -> Option<Unfinished> {
+        let typed = self.history.present().typed.as_ref()?;
+        Some(Unfinished { line: typed.mistakes.iter().find_map(|mistake| mistake.line) })
+    }
+}
+
 impl Component for Editor {
     type Message = Msg;
     type Properties = Props;
 
     fn create(cx: &Context<Editor>) -> Editor {
         let Props { design, text, .. } = cx.props();
-        let first = Version {
-            design: design.clone(),
-            text: text.clone(),
-            document: Document::new(text, None),
-        };
+        let first = Version::first(design.clone(), text.clone(), None);
         let hub = Hub::of(cx);
         let kept = if cx.props().is_sketch { None } else { KEPT.take() };
         let mut editor = Editor {
@@ -157,8 +185,9 @@ impl Component for Editor {
 
             machine: 1,
             complaint: None,
-            typed: None,
-            typing: None,
+            typing: Typing::default(),
+            on_pause: cx.link().callback(|()| Msg::Paused),
+            entering: None,
             draft: None,
             warning: None,
             ignored: Vec::new(),
@@ -190,8 +219,19 @@ impl Component for Editor {
 
     fn update(&mut self, cx: &Context<Editor>, msg: Msg) -> bool {
         let props = cx.props();
-        self.complaint = None;
+        // The canvas also closes the settings by itself, when its width changes.
+        let is_in_field = matches!(msg, Msg::Board(ToEditor::Entering(_) | ToEditor::Close));
+        if self.entering.take_if(|_| !is_in_field).is_some() {
+            self.save(props);
+        }
+        let complaint = self.complaint.take();
         match msg {
+            Msg::Board(ToEditor::Entering(edit)) => {
+                self.enter(props, edit.as_deref());
+                // A drawing would put the design's value back into the field.
+                self.complaint = complaint;
+                return false;
+            }
             Msg::Apply(edit) => {
                 self.focus.extend(focus::present());
                 self.apply(props, &edit);
@@ -226,11 +266,17 @@ impl Component for Editor {
             Msg::Fold(fold) | Msg::Board(ToEditor::Fold(fold)) => self.unfold(props, fold),
             Msg::More => self.shows_more = !self.shows_more,
             Msg::Machine(machine) => self.machine = machine,
-            Msg::Undo if self.typed.is_some() => self.travel(props, |_| {}, "Undone"),
             Msg::Undo if self.history.can_undo() => self.travel(props, History::undo, "Undone"),
             Msg::Redo if self.history.can_redo() => self.travel(props, History::redo, "Redone"),
             Msg::Undo | Msg::Redo => {}
             Msg::Typed(text) => self.read(props, text.into()),
+            Msg::Paused => self.send_typed(props),
+            Msg::DiscardTyped => {
+                self.discard_typed(props);
+                focus::give_to_canvas();
+                self.focus.push(focus::TEXT.to_owned());
+            }
+            Msg::Board(ToEditor::Renamed(saved)) => self.retitle(props, saved),
             Msg::Board(ToEditor::Load(saved)) => self.load(props, saved),
             Msg::Ignore(message) => {
                 self.ignored.push(message);
@@ -257,6 +303,7 @@ impl Component for Editor {
 
     fn rendered(&mut self, cx: &Context<Editor>, _: bool) {
         self.hub.task.replace(cx.props().task.clone());
+        self.hub.typed.replace(self.history.present().typed.as_ref().map(|it| it.text.clone()));
         if self.hub.viewpoint.replace(self.viewpoint) != self.viewpoint
             && let Some(charts) = self.hub.charts.listener()
         {
@@ -264,10 +311,11 @@ impl Component for Editor {
         }
         if let Some(page) = self.hub.status.listener() {
             page.emit(Status {
-                can_undo: self.history.can_undo() || self.typed.is_some(),
+                can_undo: self.history.can_undo(),
                 can_redo: self.history.can_redo(),
                 fold: self.fold,
                 menu: self.viewpoint.menu,
+                unfinished: self.unfinished(),
             });
         }
         focus::give(&std::mem::take(&mut self.focus));

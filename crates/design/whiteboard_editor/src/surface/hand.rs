@@ -135,6 +135,9 @@ impl Surface {
     pub(super) fn cancel(&mut self) {
         let renamed =
             if let Mode::Renaming(thing) = self.mode { self.node_of(thing) } else { None };
+        if renamed.is_some() {
+            self.send(ToEditor::Entering(None));
+        }
         self.focus = Some(renamed.map_or(GROUND.into(), selector));
         self.deselect();
         self.end_gesture();

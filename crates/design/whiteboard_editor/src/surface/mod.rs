@@ -131,6 +131,7 @@ enum Msg {
     Move(usize),
     Delete(usize),
     Rename(usize),
+    TypedName(String),
     /// A typed name, and whether Enter has ended it.
     Renamed(Thing, String, bool),
     Endpoint(usize),
@@ -312,6 +313,7 @@ impl Component for Surface {
             Msg::Move(nth) => self.take(Grip::Hotspot(nth)),
             Msg::Delete(nth) => self.delete(nth),
             Msg::Rename(nth) => self.begin_renaming(nth),
+            Msg::TypedName(name) => self.type_name(&name),
             Msg::Renamed(thing, name, is_entered) => self.rename(thing, &name, is_entered),
             Msg::Endpoint(endpoint) => self.ask_again(endpoint),
             Msg::Choose(nth) => self.choose(nth),

@@ -4,8 +4,9 @@ use super::hand::selector;
 use super::overlays::at;
 use super::{Mode, Msg, Surface, input};
 use crate::gestures::{Target, naming};
+use crate::hub::ToEditor;
 use crate::menu::as_name;
-use design::edit::Thing;
+use design::edit::{Edit, Thing};
 use design_sim::simulation::kind_label;
 use lab_kit::web::browser::command_key;
 use std::rc::Rc;
@@ -14,7 +15,7 @@ use whiteboard_picture::draw::rect;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::html::onblur;
-use yew::{Callback, Event, FocusEvent, KeyboardEvent, TargetCast};
+use yew::{Callback, Event, FocusEvent, InputEvent, KeyboardEvent, TargetCast};
 
 impl Surface {
     /// The node of a thing. Data and endpoints are named at their component.
@@ -63,13 +64,23 @@ impl Surface {
         }
     }
 
+    fn renamed(&self, thing: Thing, typed: &str) -> Result<Edit, String> {
+        let is_new = self.unnamed.contains(&thing);
+        self.board().edit(&|edit| naming::rename(edit, thing, as_name(typed), is_new))
+    }
+
+    pub(super) fn type_name(&mut self, typed: &str) {
+        if let Mode::Renaming(thing) = self.mode {
+            self.send(ToEditor::Entering(self.renamed(thing, typed).ok().map(Rc::new)));
+        }
+    }
+
     /// The field stays open while its name is refused.
     pub(super) fn rename(&mut self, thing: Thing, typed: &str, is_entered: bool) {
         if !matches!(self.mode, Mode::Renaming(asked) if asked == thing) {
             return;
         }
-        let (board, is_new) = (self.board(), self.unnamed.contains(&thing));
-        let edit = board.edit(&|edit| naming::rename(edit, thing, as_name(typed), is_new));
+        let (board, edit) = (self.board(), self.renamed(thing, typed));
         if let Ok(edit) = &edit {
             (self.mode, self.is_naming) = (Mode::Idle, edit.design != *board.design);
             self.unnamed.retain(|other| is_entered && *other != thing);
@@ -110,6 +121,9 @@ impl Surface {
         let field = tag!(input, class: "wb-name", "type": "text", value: name.clone(),
             autocapitalize: "off", autocomplete: "off", spellcheck: "false",
             autocorrect: "off")
+        .typed(send.reform(|event: InputEvent| {
+            Msg::TypedName(event.target_unchecked_into::<HtmlInputElement>().value())
+        }))
         .pressed(input::some(send, move |event: KeyboardEvent| {
             (command_key(&event) == "Enter").then(|| typed(&event, true))
         }))

@@ -5,6 +5,8 @@ use super::overlays::at;
 use super::{Grip, Mode, Msg, Surface};
 use crate::gestures::placing::filed;
 use crate::gestures::selection::Item;
+use crate::hub::ToEditor;
+use design::edit::Edit;
 use design::{NOTE_LETTERS_MAX, NOTES_MAX, Note};
 use lab_kit::web::browser::command_key;
 use std::rc::Rc;
@@ -67,11 +69,13 @@ impl Surface {
                 if let Some((_, text)) = &mut self.notes.typing {
                     *text = typed;
                 }
+                self.send(ToEditor::Entering(self.typed_edit().and_then(Result::ok).map(Rc::new)));
             }
             NoteMsg::Finish { is_by_key } => self.finish_typing(is_by_key),
             NoteMsg::Discard => {
                 if let Some((subject, _)) = self.notes.typing.take() {
                     (self.focus, self.refusal) = (Some(subject.selector()), None);
+                    self.send(ToEditor::Entering(None));
                 }
             }
         }
@@ -102,11 +106,11 @@ impl Surface {
         (self.notes.typing, self.focus) = (Some((subject, text)), Some(".wb-words".into()));
     }
 
-    /// A note without text is deleted. A text that is refused stays in its field.
-    fn finish_typing(&mut self, is_by_key: bool) {
-        let Some((subject, typed)) = &self.notes.typing else { return };
+    /// The design with what is being typed. A note without text is deleted.
+    fn typed_edit(&self) -> Option<Result<Edit, String>> {
+        let (subject, typed) = self.notes.typing.as_ref()?;
         let (subject, text) = (*subject, typed.trim());
-        let edit = self.board().edit(&|edit| match (subject, text) {
+        Some(self.board().edit(&|edit| match (subject, text) {
             (Subject::Title, _) => edit.design.title = text.replace('\n', " "),
             (Subject::Note(nth), "") => drop(edit.design.notes.remove(nth)),
             (Subject::Note(nth), _) => text.clone_into(&mut edit.design.notes[nth].text),
@@ -117,7 +121,15 @@ impl Surface {
                     place: filed(self.map.cell(middle, None)),
                 });
             }
-        });
+        }))
+    }
+
+    /// A text that is refused stays in its field.
+    fn finish_typing(&mut self, is_by_key: bool) {
+        let (Some(&(subject, _)), Some(edit)) = (self.notes.typing.as_ref(), self.typed_edit())
+        else {
+            return;
+        };
         if let Ok(edit) = &edit {
             self.notes.typing = None;
             let (before, after) = (self.map.stickies().len(), edit.design.notes.len());

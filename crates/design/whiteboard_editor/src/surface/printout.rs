@@ -9,7 +9,7 @@ use web_sys::Element;
 use whiteboard_picture::draw::reading::{Reading, Topic};
 use whiteboard_picture::draw::stage::{Board, key};
 use whiteboard_picture::draw::{rect, stickies};
-use widgets::diagram::{Rect, Size, label};
+use widgets::diagram::{Canvas, Rect, Size, label};
 use widgets::path::length;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -41,7 +41,7 @@ fn at_rest(shown: &Simulation) -> Option<Reading> {
 }
 
 fn draw(reading: &Reading) -> Tag {
-    let (board, title) = (Board::printed(reading), reading.model.design.title.trim());
+    let (board, title) = (Board::printed(reading, Canvas::WIDE), reading.model.design.title.trim());
     let body = rect(board.layout.extent);
     let mut sheet = Rect::around(body.centre(), body.width.max(SIDES.0), body.height);
     let mut words = tag!(g).maybe(key(reading, sheet.at(0.0, 1.0).moved(0.0, 10.0)));

@@ -132,6 +132,24 @@ fn a_dependent_setting_gives_way() {
 }
 
 #[test]
+fn an_option_that_a_change_leaves_idle_goes_too() {
+    let mut user = User::shop();
+    user.step("call").press("Retries").press("Backoff").press("Maximum backoff");
+    user.press("Retry budget").press("Retries").lacks("backoff").lacks("budget");
+    user.press("Retries").press("Retry budget").press("Hedge").press("Retries").has("budget");
+    user.press("Hedge").lacks("budget");
+    let text = "format = 1
+        components.api.kind = 'service'
+        components.db = { kind = 'database', replicas = 1, sync = true, stalls = '1%', stall = '2s' }
+        endpoints.api.go = ['work 1ms']
+        flows.go = { to = 'api.go', rate = 1, retries = 2, backoff = '1s to 5s' }";
+    let mut user = User::new(Design::read(text).unwrap(), None);
+    user.change(&|edit| edit.design.flows[0].retries = 0).lacks("backoff");
+    user.change(&|edit| edit.design.parts[1].tune(design::Setting::Replicas, 0)).lacks("sync");
+    user.change(&|edit| edit.design.parts[1].tune(design::Setting::Stalls, 0)).lacks("stall");
+}
+
+#[test]
 fn an_option_goes_with_what_it_rests_on() {
     let shop = User::with_transactions;
     assert!(!shop().delete("write").lacks("outbox").step("send").sees("Outbox"));

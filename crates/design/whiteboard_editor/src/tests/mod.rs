@@ -162,7 +162,9 @@ fn a_promise_outlives_its_step_until_the_user_drops_it() {
     assert_eq!(user.board.design.flows[0].adds, ["clicks"]);
     let next = menu::next(&user.board, 0).unwrap();
     assert_eq!(next.lack, "The flow open promises to add to clicks, but no step does.");
+    assert_eq!(menu::broken_flow(&user.board).unwrap().lack, next.lack);
     user.apply(&next.offers[1].edit);
+    assert!(menu::broken_flow(&user.board).is_none());
     assert!(user.board.design.flows[0].adds.is_empty());
     user.show("count").connect("db", "Add 1 to clicks");
     assert_eq!(user.board.design.flows[0].adds, ["clicks"]);

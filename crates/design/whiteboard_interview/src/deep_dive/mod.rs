@@ -13,6 +13,7 @@ use sidebar::{HEADING, Sidebar};
 use std::cell::RefCell;
 use std::rc::Rc;
 use whiteboard_editor::focus;
+use whiteboard_editor::hub::Unfinished;
 use whiteboard_review::page::{self as review, Marks, Pool, Stage};
 use widgets::tag;
 use yew::prelude::*;
@@ -41,6 +42,8 @@ pub struct DeepDive {
     saved: Progress,
     /// The key of the choice that is selected, and not yet final.
     picked: String,
+    /// The mistake in the text of the repair.
+    unfinished: Option<Unfinished>,
     /// The question, the phase, and whether a rejection and a hint were there at the last drawing.
     seen: Option<(usize, Option<Phase>, [bool; 2])>,
 }
@@ -50,6 +53,7 @@ pub enum Msg {
     News(Result<(), String>),
     Do(Command),
     Pick(String),
+    Unfinished(Option<Unfinished>),
     Retry,
 }
 
@@ -74,6 +78,7 @@ impl Component for DeepDive {
             pool: start(ctx, progress),
             saved: progress.clone(),
             picked: String::new(),
+            unfinished: None,
             seen: None,
         }
     }
@@ -83,6 +88,9 @@ impl Component for DeepDive {
             (Msg::News(Err(why)), _) => self.pool = Err(format!("A worker has failed: {why}.")),
             (Msg::Retry, _) => self.pool = start(ctx, &self.saved),
             (Msg::Pick(key), _) => self.picked = key,
+            (Msg::Unfinished(text), _) => {
+                return std::mem::replace(&mut self.unfinished, text) != text;
+            }
             (Msg::Do(command), Ok(pool)) => {
                 if matches!(command, Command::Next) {
                     self.picked.clear();
@@ -116,12 +124,16 @@ impl Component for DeepDive {
         let root =
             tag!(section, class: "dive", "aria-label": "Deep dive", "data-phase": sidebar.state());
         if phase == Some(Phase::Fix) {
-            let (top, foot) = (Html::from(sidebar.task()), Html::from(sidebar.task_actions()));
+            let (top, foot) =
+                (Html::from(sidebar.task()), Html::from(sidebar.task_actions(self.unfinished)));
             let on_text = send.reform(|text| Msg::Do(Command::Edit(text)));
+            let on_typed = send.reform(|text| Msg::Do(Command::Type(text)));
+            let (typed, on_unfinished) =
+                (session.progress().unfinished.clone(), send.reform(Msg::Unfinished));
             let (text, problem, budget) =
                 (Rc::<str>::from(session.draft()), props.problem.clone(), session.budget());
             return root
-                .child(html!(<Workbench {text} {problem} {budget} {on_text} {top} {foot} />))
+                .child(html!(<Workbench {text} {typed} {problem} {budget} {on_text} {on_typed} {on_unfinished} {top} {foot} />))
                 .into();
         }
         let (body, actions) = sidebar.body();

@@ -7,6 +7,7 @@ use design_interview::deep_dive::{
     Stake, total,
 };
 use lab_kit::measure::numbers::{count, counted};
+use whiteboard_editor::hub::Unfinished;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Callback;
@@ -302,18 +303,22 @@ impl Sidebar<'_> {
             )
     }
 
-    pub fn task_actions(&self) -> Tag {
+    pub fn task_actions(&self, unfinished: Option<Unfinished>) -> Tag {
         let has_no_fix = self.session.solution().is_some_and(|solution| solution.design.is_none());
         let show = tag!(button, disabled: has_no_fix, title: "It drops your edits for this question, and earns no point.").text("Show a fix");
         let round = self.session.round().cloned().unwrap_or_default();
         let hint = tag!(button, "aria-pressed": round.has_hint.to_string()).text("Hint");
+        let check = tag!(button, class: "go", disabled: unfinished.is_some()).text("Check");
         let actions = tag!(div, class: "dive-actions")
-            .child(self.button("go", "Check", Command::Check))
+            .child(check.clicked(self.send.reform(|_| Msg::Do(Command::Check))))
             .child(hint.clicked(self.send.reform(|_| Msg::Do(Command::Hint))))
             .child(show.clicked(self.send.reform(|_| Msg::Do(Command::ShowFix))))
             .child(self.button("", "Skip", Command::Next));
         let status = match self.session.is_checking() {
             true => self.waiting("Running the same experiment…"),
+            false if let Some(text) = unfinished => {
+                tag!(small, role: "status").text(text.refusal())
+            }
             false if has_no_fix => {
                 tag!(small, role: "status").text("The search has found no fix to show.")
             }

@@ -21,6 +21,8 @@ const NAMED: usize = 20;
 const PLACES: [f64; 9] = [0.5, 0.7, 0.3, 0.82, 0.18, 0.6, 0.4, 0.36, 0.64];
 /// The height of a row of words.
 const ROW: f64 = 13.0;
+/// The diameter of a service's handle, with its outline.
+const HANDLE: f64 = 18.0;
 /// The words for the jobs that jobs make.
 const LINKS: &str = "new links";
 
@@ -34,7 +36,7 @@ pub fn draw(reading: &Reading, board: &Board, lines: &[Line<'_>]) -> Tag {
     };
     let mut taken: Vec<Area> = board.layout.bands.iter().map(|band| band.title).collect();
     taken.extend(board.layout.stickies.iter().map(|sticky| sticky.area));
-    if reading.topic == Topic::Design && !board.is_printed {
+    if board.has_handles {
         taken.extend(board.layout.nodes.iter().filter_map(|node| handle(reading, board, node)));
     }
     tag!(g).children(lines.iter().filter(is_named).filter_map(|line| {
@@ -59,11 +61,11 @@ pub fn draw(reading: &Reading, board: &Board, lines: &[Line<'_>]) -> Tag {
     }))
 }
 
-/// The room of a service's handle, which the long words of a design at rest would cover.
+/// The room of a service's handle.
 fn handle(reading: &Reading, board: &Board, node: &Node) -> Option<Area> {
     let (Thing::Part(part), at) = (node.thing, board.handle(rect(node.shape))) else { return None };
     (reading.model.plan.site(part).kind == Kind::Service)
-        .then(|| Area::around([at.x, at.y], [ROW; 2]))
+        .then(|| Area::around([at.x, at.y], [HANDLE; 2]))
 }
 
 /// The steps of an arrow with their objects, for a document.

@@ -32,7 +32,8 @@ pub struct Board {
     pub ways: Vec<Way>,
     pub payloads: Payloads,
     pub canvas: Canvas,
-    pub is_printed: bool,
+    /// Whether its services need room for their handles, or for a review's marks.
+    pub has_handles: bool,
 }
 
 /// A shared value that equals only itself.
@@ -159,9 +160,9 @@ impl Board {
     }
 
     /// The same for a document.
-    pub fn printed(reading: &Reading) -> Board {
+    pub fn printed(reading: &Reading, canvas: Canvas) -> Board {
         let design = &reading.model.design;
-        Board::whole(reading, &pins(design), &design.notes, Canvas::WIDE, true, None)
+        Board::whole(reading, &pins(design), &design.notes, canvas, true, None)
     }
 
     fn whole(
@@ -199,8 +200,9 @@ impl Board {
         let piece = |pair: &[Point]| Way::straight(place(pair[0]), place(pair[1]));
         let way =
             |corners: &[Point]| corners[1..].windows(2).map(piece).fold(piece(corners), Way::then);
+        let has_handles = sheet.is_endless && !sheet.is_printed;
         let ways = layout.arrows.iter().map(|(_, corners)| way(corners)).collect();
-        Board { layout, ways, payloads: Payloads::new(plan), canvas, is_printed: sheet.is_printed }
+        Board { layout, ways, payloads: Payloads::new(plan), canvas, has_handles }
     }
 }
 

@@ -24,6 +24,9 @@ pub fn changes(
         .child(tag!(ul).children(items))
         .child(tag!(p).text("cost a month ").child(tag!(b).text(price)))
         .child(tag!(button, class: "small").text("Restore the original").clicked(on_restore))
+        .child(tag!(small).text(
+            "It takes back all these changes, also those that you made by hand. Title, notes and places stay.",
+        ))
 }
 
 pub fn accepted(listing: &Listing, on_reopen: Option<Callback<Box<Finding>>>) -> Tag {

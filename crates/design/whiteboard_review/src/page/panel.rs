@@ -20,18 +20,21 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use whiteboard_editor::files;
 use whiteboard_editor::focus;
-use whiteboard_editor::hub::{Hub, ToEditor};
+use whiteboard_editor::hub::{Hub, ToEditor, Unfinished};
 use whiteboard_editor::library::{self, LIBRARY};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
 const HEADLINE: &str = "review-headline";
+const REVIEWED: &str = "This review is of";
+const RESTORED: &str = "Restored the original. My designs has the changed design too.";
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     pub design: Rc<Design>,
     pub text: Rc<str>,
+    pub unfinished: Option<Unfinished>,
     /// A graded task gets no fixes, accepts nothing, and has no address.
     pub is_graded: bool,
     pub is_shown: bool,
@@ -169,9 +172,9 @@ impl Component for Panel {
                 }
             }
             Msg::Restore => {
-                if let Some(original) = self.original.text.clone() {
+                if let Some(original) = self.original.restored(&props.design) {
                     self.replaced = Some((props.text.clone(), "with fixes"));
-                    self.edit(ctx, "Restored the original".to_owned(), original);
+                    self.edit(ctx, RESTORED.to_owned(), original.into());
                 }
             }
             Msg::Undo => self.send(ctx, ToEditor::Undo),
@@ -209,7 +212,7 @@ impl Component for Panel {
         };
         let tools = open.filter(|_| !props.is_graded).map(|finding| {
             let ids = Vec::from_iter(finding.each().iter().map(|member| member.key.clone()));
-            html!(<Tools text={props.text.clone()} address={self.address.clone()} {ids} on_edit={link.callback(Msg::Edit)} />)
+            html!(<Tools text={props.text.clone()} address={self.address.clone()} is_older={props.unfinished.is_some()} {ids} on_edit={link.callback(Msg::Edit)} />)
         });
         let changes = self
             .changes
@@ -226,10 +229,13 @@ impl Component for Panel {
         };
         let (headline, tone) = listing.headline();
         let tone = match tone {
-            Tone::Ok => Some("tone-ok"),
+            Tone::Ok if props.unfinished.is_none() => Some("tone-ok"),
             Tone::Lost => Some("tone-lost"),
             _ => None,
         };
+        let older = props
+            .unfinished
+            .map(|text| tag!(p, class: "review-older", role: "alert").text(text.note(REVIEWED)));
         let applied =
             self.applied.as_ref().filter(|(_, text)| *text == props.text).map(|(words, _)| {
                 tag!(p, class: "review-applied").child(tag!(span).text(format!("✓ {words}"))).child(
@@ -238,7 +244,7 @@ impl Component for Panel {
             });
         tag!(section, class: "review", "aria-label": "Review", "data-own-player": true, "data-done": listing.status().is_none())
             .child(tag!(h2, class: "unseen", hidden: props.is_graded).text("Review"))
-            .child(tag!(div).maybe(applied).child(
+            .child(tag!(div).child(tag!(div).maybe(older)).maybe(applied).child(
                 tag!(h3, id: HEADLINE, class: tone, tabindex: "-1", "aria-live": "polite").text(headline),
             ))
             .child(tag!(p, class: "review-absence", "aria-live": "polite").maybe(absence))
@@ -391,15 +397,14 @@ impl Panel {
         }
     }
 
-    fn export(&self, Props { design, text, is_graded, .. }: &Props) {
+    fn export(&self, Props { design, text, is_graded, unfinished, .. }: &Props) {
         let link = |target| {
             if *is_graded { String::new() } else { tools::url(text, &Address::of(Some(target))) }
         };
-        download::save(
-            &files::name(&design.title, "review.md"),
-            "text/markdown",
-            &self.listing.report.markdown(design, "", &link, design_review::COMMENT_MAX),
-        );
+        let older = unfinished.map(|text| format!("> {}\n\n", text.note(REVIEWED)));
+        let report = self.listing.report.markdown(design, "", &link, design_review::COMMENT_MAX);
+        let name = files::name(&design.title, "review.md");
+        download::save(&name, "text/markdown", &(older.unwrap_or_default() + &report));
     }
 
     /// The progress and the buttons. They stand below the findings, which so keep their places when it ends.

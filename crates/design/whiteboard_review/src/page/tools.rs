@@ -9,6 +9,7 @@ use lab_kit::web::browser::command_key;
 use lab_kit::web::clipboard;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
+use whiteboard_editor::library::LIBRARY;
 use whiteboard_editor::{files, focus};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -21,10 +22,17 @@ pub fn url(text: &str, address: &Address) -> String {
     files::address(&address.query(&pack(text)))
 }
 
+/// Under this key the tab keeps a reason that is being typed.
+fn reason_key(ids: &[String]) -> String {
+    ["faultline.review.reason.", &ids.join(",")].concat()
+}
+
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub text: Rc<str>,
     pub address: Address,
+    /// Whether the user has typed a newer text, which has a mistake.
+    pub is_older: bool,
     /// The id of the finding, or those of its members.
     pub ids: Vec<String>,
     /// Takes the words for the edit, and the new text.
@@ -55,8 +63,9 @@ impl Component for Tools {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Tools {
-        Tools::default()
+    fn create(ctx: &Context<Self>) -> Tools {
+        let reason = LIBRARY.tab.get(&reason_key(&ctx.props().ids)).unwrap_or_default();
+        Tools { reason: reason.into(), ..Tools::default() }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
@@ -67,12 +76,15 @@ impl Component for Tools {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let Props { text, address, ids, on_edit } = ctx.props();
+        let Props { text, address, is_older, ids, on_edit } = ctx.props();
         (self.status, self.refusal) = ("", None);
         match msg {
             Msg::Copy => {
                 let url = url(text, address);
                 ctx.link().send_future(async move { Msg::Copied(clipboard::copy(&url).await) });
+            }
+            Msg::Copied(true) if *is_older => {
+                self.status = "Link copied. It has the last text without a mistake."
             }
             Msg::Copied(true) if url(text, address).len() > ADDRESS_MAX => {
                 self.status = "Link copied, but chat and mail may cut one so long."
@@ -90,9 +102,13 @@ impl Component for Tools {
             }
             Msg::Choose(id) if self.chosen.contains(&id) => self.chosen.retain(|it| *it != id),
             Msg::Choose(id) => self.chosen.push(id),
-            Msg::Type(reason) => self.reason = reason.into(),
+            Msg::Type(reason) => {
+                _ = LIBRARY.tab.set(&reason_key(ids), &reason);
+                self.reason = reason.into();
+            }
             Msg::Accept => match accept(text, &self.chosen, &self.reason) {
                 Ok(text) => {
+                    LIBRARY.tab.remove(&reason_key(ids));
                     on_edit.emit((format!("Accepted: {}", self.chosen.join(", ")), text.into()))
                 }
                 Err(why) => (self.refusal, self.focus) = (Some(why), Some(REASON)),

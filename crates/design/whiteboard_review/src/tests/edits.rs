@@ -57,6 +57,25 @@ fn the_original_outlives_more_fixes_a_link_and_the_undo_of_its_restoring() {
 }
 
 #[test]
+fn restoring_keeps_title_notes_and_places_and_leaves_no_original() {
+    let labelled = |text: &str| {
+        format!(
+            "title = \"Mine\"\n{text}[places]\nparts.db = [1, 2]\n[[notes]]\ntext = \"a\"\nplace = [0, 0]\n"
+        )
+    };
+    let (fixed, mut original) =
+        (SEATS.replace("machines = 1", "machines = 2"), Original::default());
+    original.expect(&SEATS.into(), &fixed);
+    let value = original.follow(&fixed, None, &Vec::new);
+    original.follow(&labelled(&fixed), value.as_deref(), &Vec::new);
+    let edited = Design::read(&labelled(&fixed)).unwrap();
+    assert_eq!(original.changes(&edited).unwrap().lines.len(), 1);
+    let restored = original.restored(&edited).unwrap();
+    assert_eq!(Design::read(&restored), Design::read(&labelled(SEATS)));
+    assert_eq!(original.follow(&restored, value.as_deref(), &Vec::new), None);
+}
+
+#[test]
 fn a_long_original_comes_from_my_designs() {
     let long = (0..400)
         .fold(SEATS.to_owned(), |text, _| format!("{text}# {:x}\n", Fingerprint::of(&text)));

@@ -30,6 +30,8 @@ pub struct Props {
     /// The slot of a text that is added, or why it is refused.
     pub slot_of: Callback<String, Result<String, String>>,
     pub on_open: Callback<Saved>,
+    #[prop_or_default]
+    pub on_rename: Callback<Saved>,
 }
 
 #[derive(PartialEq)]
@@ -169,7 +171,9 @@ impl Dialog {
             Msg::Duplicate(Saved { name, slot, content, .. }) => {
                 self.focus = Some(row_id(library.add(&name, &slot, content)?.id));
             }
-            Msg::Download(saved) => props.kind.download(&saved.name, &saved.content.text),
+            Msg::Download(Saved { name, content, .. }) => {
+                props.kind.download(&name, &content.typed.unwrap_or(content.text));
+            }
             Msg::BeginRename(id) => {
                 (self.renaming, self.focus) = (Some(id), Some(NAME_FIELD.into()))
             }
@@ -177,6 +181,7 @@ impl Dialog {
                 self.focus = Some(row_id(id));
                 if let Some(field) = self.name_field.cast::<HtmlInputElement>() {
                     library.rename(id, &field.value())?;
+                    library.get(id).into_iter().for_each(|saved| props.on_rename.emit(saved));
                 }
             }
             Msg::Delete(id) => {

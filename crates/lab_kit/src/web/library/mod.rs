@@ -67,7 +67,7 @@ pub type Failure = &'static str;
 pub struct Content {
     /// A script, or the last text of a design without a mistake.
     pub text: String,
-    /// What was typed over it without becoming a design.
+    /// What was typed over it and is not yet part of the design: a text with a mistake, or with an unfinished note.
     pub typed: Option<String>,
 }
 
@@ -101,6 +101,8 @@ pub enum Warning {
     Unsaved(Failure),
     /// Another tab has changed the entry, so this one's version has got this name.
     Copied(String),
+    /// The entry was deleted, so an edit has saved it again under this name.
+    Undeleted(String),
 }
 
 impl Warning {
@@ -109,6 +111,9 @@ impl Warning {
             Warning::Unsaved(why) => format!("Not saved: {why}."),
             Warning::Copied(name) => {
                 format!("Another tab has changed this {noun}. Yours is saved as “{name}”.")
+            }
+            Warning::Undeleted(name) => {
+                format!("This {noun} was deleted. Your edit has saved it again as “{name}”.")
             }
         }
     }
@@ -272,6 +277,8 @@ impl Library<'_> {
         content: Content,
     ) -> Option<Warning> {
         known.take_if(|known| known.changed_ms == 0 && known.content != content);
+        let is_deleted =
+            known.as_ref().is_some_and(|it| self.store.get(&self.key(it.id)).is_none());
         let outcome = match known {
             None => self.add(name, slot, content),
             Some(known) => self.update(known, slot, content),
@@ -280,7 +287,10 @@ impl Library<'_> {
             Err(why) => Some(Warning::Unsaved(why)),
             Ok(saved) => {
                 let is_copy = known.replace(saved.clone()).is_some_and(|old| old.id != saved.id);
-                is_copy.then_some(Warning::Copied(saved.name))
+                match is_deleted {
+                    true => Some(Warning::Undeleted(saved.name)),
+                    false => is_copy.then_some(Warning::Copied(saved.name)),
+                }
             }
         }
     }

@@ -71,3 +71,14 @@ fn a_name_follows_the_title_until_the_user_chooses_one() {
     library.rename(saved.id, "Mine").unwrap();
     assert_eq!(library.update(&saved, "free", "#Wiki".into()).unwrap().name, "Mine");
 }
+
+#[test]
+fn an_edit_of_a_deleted_entry_says_that_it_is_back() {
+    let store = Memory::default();
+    let library = notes(&store);
+    let mut known = library.add("Shop", "free", "a".into()).ok();
+    library.delete(known.as_ref().unwrap().id);
+    let mut save = |text: &str| library.save(&mut known, "Shop", "free", text.into());
+    assert_eq!([save("b"), save("c")], [Some(Warning::Undeleted("Shop".into())), None]);
+    assert_eq!(listed(library), ["Shop: c"]);
+}

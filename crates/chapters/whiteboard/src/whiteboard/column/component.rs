@@ -17,7 +17,7 @@ use std::rc::Rc;
 use whiteboard_editor::Editor;
 use whiteboard_editor::board::Board;
 use whiteboard_editor::files;
-use whiteboard_editor::hub::{Hub, Subscription, ToCharts, ToEditor};
+use whiteboard_editor::hub::{Hub, Status, Subscription, ToCharts, ToEditor, Unfinished};
 use whiteboard_editor::library::{LIBRARY, rescue_solution};
 use whiteboard_editor::my_designs::my_designs;
 use whiteboard_review as review;
@@ -57,6 +57,8 @@ pub struct ColumnProps {
 pub struct Column {
     hub: Rc<Hub>,
     _presses: Subscription<()>,
+    _status: Subscription<Status>,
+    unfinished: Option<Unfinished>,
     tab: Tab,
     /// The number of times that the user has asked for a review. Its code comes with the first.
     reviews: u32,
@@ -89,6 +91,7 @@ pub enum Msg {
     /// Begins to judge, or cancels that.
     Press,
     JudgeOn,
+    Typed(Option<Unfinished>),
 }
 
 impl Component for Column {
@@ -106,6 +109,10 @@ impl Component for Column {
         Column {
             hub: Hub::of(ctx),
             _presses: Hub::of(ctx).judge.listen(ctx.link().callback(|()| Msg::Press)),
+            _status: Hub::of(ctx)
+                .status
+                .listen(ctx.link().callback(|it: Status| Msg::Typed(it.unfinished))),
+            unfinished: None,
             tab: Tab::Design,
             reviews: 0,
             brief,
@@ -124,7 +131,7 @@ impl Component for Column {
         let props = ctx.props();
         let start = |props: &ColumnProps| props.task.as_ref().map(|it| it.1.clone());
         if start(props) != start(old) || props.design.brief != old.design.brief {
-            *self = Component::create(ctx);
+            *self = Column { unfinished: self.unfinished, ..Component::create(ctx) };
         }
         if props.design.is_moved(&old.design) {
             // The verdict holds wherever the parts stand, and whatever notes and title say.
@@ -156,6 +163,11 @@ impl Component for Column {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let props = ctx.props();
         match (msg, self.judging.take()) {
+            (Msg::Typed(unfinished), judging) => {
+                self.judging = judging.filter(|_| unfinished.is_none());
+                return std::mem::replace(&mut self.unfinished, unfinished) != unfinished;
+            }
+            (Msg::Press, None) if self.unfinished.is_some() => {}
             (Msg::Show(Tab::Design), judging) => (self.tab, self.judging) = (Tab::Design, judging),
             (Msg::Show(Tab::Review), _) => self.show_review(self.reviews.max(1)),
             (Msg::Press, None) => self.begin(ctx),
@@ -177,7 +189,10 @@ impl Component for Column {
         let about = tag!(p, class: "board-about", hidden: asked.about.is_empty());
         let standing = standing(&Standing {
             props,
-            judged: self.judged.as_ref().map(|(judged, verdict)| (verdict, judged == text)),
+            judged: self
+                .judged
+                .as_ref()
+                .map(|(judged, verdict)| (verdict, judged == text && self.unfinished.is_none())),
             links: &self.links,
             is_judging: self.judging.is_some(),
             why: self.own_brief().map(|brief| brief.why),
@@ -187,6 +202,7 @@ impl Component for Column {
             review::page::draw(review::page::Props {
                 design: design.clone(),
                 text: text.clone(),
+                unfinished: self.unfinished,
                 is_graded: self.start.is_some(),
                 is_shown: self.tab == Tab::Review,
                 requests: self.reviews,
@@ -334,16 +350,16 @@ impl Column {
         let button = match &self.judging {
             Some((judge, _)) => {
                 let percent = (judge.progress() * 100.0) as u32;
-                tag!(button, class: if to_board.is_some() { "judging" } else { "go judging" }, style: format!("--judged:{percent}%"))
+                tag!(button, class: if to_board.is_some() { "judging" } else { "go judging" }, style: format!("--judged:{percent}%"), disabled: false)
                     .text("Cancel judging")
             }
-            None => tag!(button, class: to_board.is_none().then_some("go"), style: None::<String>)
-                .text("Run and judge"),
+            None => tag!(button, class: to_board.is_none().then_some("go"), style: None::<String>, disabled: self.unfinished.is_some())
+                .text(if self.unfinished.is_some() { Unfinished::WAITING } else { "Run and judge" }),
         };
         let (design, text) = (props.design.clone(), props.text.clone());
         let too_long = (!props.fits_address).then(|| {
-            let (design, text) = (design.clone(), text.clone());
-            let save = tag!(button, class: "plain").on_click(move |_| files::save(&design.title, &text));
+            let (design, text, hub) = (design.clone(), text.clone(), self.hub.clone());
+            let save = tag!(button, class: "plain").on_click(move |_| files::save(&design.title, &hub.latest_text(&text)));
             tag!(p, class: "error", role: "alert")
                 .text("This design is too long for an address, so a link or a reload cannot open it. ")
                 .child(save.text("Save it as a file"))
@@ -363,6 +379,7 @@ impl Column {
             )
             .child(html! {
                 <Tools {design} {text} {goals} start={self.start.clone()} before={self.before.clone()}
+                    unfinished={self.unfinished}
                     advice={self.own_brief().map(|it| (it.hint, html! { <Estimate brief={it} /> }))}
                     on_text={&self.on_text} request={&props.request} />
             })

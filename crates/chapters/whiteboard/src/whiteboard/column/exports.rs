@@ -5,7 +5,9 @@ use design::export;
 use lab_kit::view::side::Request;
 use lab_kit::web::download;
 use lab_kit::{apart, document};
+use std::rc::Rc;
 use whiteboard_editor::files;
+use whiteboard_editor::hub::Hub;
 use widgets::tag;
 use yew::{Callback, Html};
 
@@ -26,21 +28,22 @@ const BUTTONS: [(&str, Format); 5] = [
     ("Save a write-up as Markdown", Format::Markdown),
 ];
 
-#[derive(Clone, PartialEq)]
+#[derive(Clone)]
 struct Exports {
     tools: ToolsProps,
+    hub: Rc<Hub>,
     on_saved: Callback<()>,
 }
 
-pub fn draw(tools: &ToolsProps, on_saved: Callback<()>) -> Html {
+pub fn draw(tools: &ToolsProps, hub: Rc<Hub>, on_saved: Callback<()>) -> Html {
     apart!(
         page_export_whiteboard,
-        Exports { tools: tools.clone(), on_saved },
+        Exports { tools: tools.clone(), hub, on_saved },
         |exports: Exports| {
             let button = |(name, format): (&'static str, Format)| {
-                let Exports { tools, on_saved } = exports.clone();
+                let Exports { tools, hub, on_saved } = exports.clone();
                 Html::from(tag!(button).text(name).on_click(move |_| {
-                    save(&tools, format);
+                    save(&tools, &hub, format);
                     on_saved.emit(());
                 }))
             };
@@ -49,10 +52,10 @@ pub fn draw(tools: &ToolsProps, on_saved: Callback<()>) -> Html {
     )
 }
 
-fn save(props: &ToolsProps, format: Format) {
+fn save(props: &ToolsProps, hub: &Hub, format: Format) {
     let ToolsProps { design, text, .. } = props;
     match format {
-        Format::Toml => files::save(&design.title, text),
+        Format::Toml => files::save(&design.title, &hub.latest_text(text)),
         Format::Picture(ending) => {
             _ = gloo::utils::body()
                 .set_attribute(files::PICTURE_FILE, &files::name(&design.title, ending));

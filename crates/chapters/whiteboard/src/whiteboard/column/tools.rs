@@ -4,6 +4,7 @@ use super::component::Written;
 use super::exports;
 use whiteboard_editor::files;
 use whiteboard_editor::focus;
+use whiteboard_editor::hub::{Hub, Unfinished};
 use whiteboard_editor::manual::Refusal;
 
 use whiteboard_editor::traces;
@@ -29,6 +30,7 @@ pub struct ToolsProps {
     pub start: Option<Written>,
     /// The text before the latest change.
     pub before: Option<Rc<str>>,
+    pub unfinished: Option<Unfinished>,
     /// The brief's hint and estimate.
     pub advice: Option<(&'static str, Html)>,
     pub on_text: Callback<String>,
@@ -175,6 +177,9 @@ impl Tools {
                     .as_ref()
                     .map(|why| why.write(tag!(p, class: "error", role: "alert"))),
             ],
+            Fold::Compare if let Some(text) = props.unfinished => {
+                vec![Some(tag!(p).text(text.refusal()))]
+            }
             Fold::Compare => {
                 let compare = |name, text: &Rc<str>| button(name, Msg::Compare(text.clone()));
                 vec![
@@ -183,7 +188,12 @@ impl Tools {
                     Some(compare("Compare with a link or a preset", &props.text)),
                 ]
             }
-            Fold::Export => return exports::draw(props, ctx.link().callback(|()| Msg::Close)),
+            Fold::Export => {
+                let older = props.unfinished.map(|text| text.note("All files but the TOML have"));
+                let note = older.map(|words| Html::from(tag!(p).text(words)));
+                let (hub, on_saved) = (Hub::of(ctx), ctx.link().callback(|()| Msg::Close));
+                return note.into_iter().chain([exports::draw(props, hub, on_saved)]).collect();
+            }
         };
         parts.into_iter().flatten().map(Html::from).collect()
     }

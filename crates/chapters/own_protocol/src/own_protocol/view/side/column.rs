@@ -369,7 +369,7 @@ impl Column {
                 .child(tag!(button, class: "plain").on_click(save).text("Save it as a file"))
         };
         let warning = self.saving.warning.as_ref().map(|warning| match warning {
-            Warning::Copied(_) => tag!(p).text(warning.words(&SCRIPTS)),
+            Warning::Copied(_) | Warning::Undeleted(_) => tag!(p).text(warning.words(&SCRIPTS)),
             Warning::Unsaved(_) => with_file(tag!(p, class: "error").text(warning.words(&SCRIPTS))),
         });
         let too_long = (!ctx.props().fits_address)

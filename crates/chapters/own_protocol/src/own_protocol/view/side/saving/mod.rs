@@ -114,7 +114,7 @@ impl<'a> Saving<'a> {
         let slot = self.saved.as_ref().map_or(&self.slot, |saved| &saved.slot).clone();
         let warning = self.library.save(&mut self.saved, &self.name, &slot, text.into());
         self.warning =
-            warning.or(self.warning.take().filter(|it| matches!(it, Warning::Copied(_))));
+            warning.or(self.warning.take().filter(|it| !matches!(it, Warning::Unsaved(_))));
         self.note_open();
     }
 
