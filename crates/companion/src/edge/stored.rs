@@ -12,6 +12,9 @@ use super::body::Body;
 use super::fields::Map;
 use super::head::Head;
 
+/// The overhead of a header field in bytes: its place in the map, and the allocations of its name and value.
+const FIELD_BYTES: usize = 200;
+
 /// A whole response.
 #[derive(Debug)]
 pub struct Stored {
@@ -34,6 +37,12 @@ impl Stored {
             head.headers.insert(header::CONTENT_LENGTH, HeaderValue::from(body.len()));
         }
         head.headers.entry(header::AGE).or_insert(HeaderValue::from_static("0"));
+        // The values are slices of the buffer that they were read into, and would keep all of it.
+        for value in head.headers.values_mut() {
+            if let Ok(copy) = HeaderValue::from_bytes(value.as_bytes()) {
+                *value = copy;
+            }
+        }
         Self {
             lines: head.lines(),
             head,
@@ -46,7 +55,7 @@ impl Stored {
     /// What it takes in memory, about.
     pub fn bytes(&self) -> usize {
         let fields = self.head.headers.iter();
-        let fields = fields.map(|(name, value)| name.as_str().len() + value.len() + 80);
+        let fields = fields.map(|(name, value)| name.as_str().len() + value.len() + FIELD_BYTES);
         size_of::<Self>() + self.body.len() + self.lines.len() + fields.sum::<usize>()
     }
 

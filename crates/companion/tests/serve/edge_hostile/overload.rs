@@ -181,6 +181,19 @@ async fn many_large_downloads_stay_within_the_stated_memory() {
     tokio::join!(downloads, bound);
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn many_small_responses_stay_within_the_stated_memory() {
+    let store = 8 << 20;
+    let ground = ground(&format!("--edge-store-bytes={store}")).await;
+    let requests = (0..5_000).map(|number| format!("GET /{number} HTTP/1.1\r\nHost: edge\r\n\r\n"));
+    let mut client = open(ground.edge, "").await;
+    for request in requests {
+        client.write_all(request.as_bytes()).await.unwrap();
+        assert_eq!(answer(&mut client).await.status(), 200);
+    }
+    assert!(ground.memory_growth() < 2 * store, "{} bytes", ground.memory_growth());
+}
+
 async fn until(is_so: impl Fn() -> bool) {
     let poll = async {
         while !is_so() {
