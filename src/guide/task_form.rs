@@ -57,7 +57,7 @@ impl Form {
 
 /// The property that a run violates first, as far as a task would judge it. The picture may not have come so far.
 pub(super) fn first_violated(entry: &Entry, recipe: &Recipe) -> Option<usize> {
-    let recipe = Some(recipe).filter(|_| entry.document.is_none())?;
+    let recipe = entry.document.is_none().then_some(recipe)?;
     let steps = Assignment::set(entry, recipe, 0, 1).ok()?.with(|task| task.steps);
     let mut run = entry.start(recipe.clone()).ok()?;
     run.advance(Time::END, steps);

@@ -161,7 +161,7 @@ impl Address {
 impl LabPage {
     /// The part on the guide and the link that say what is seen, and that keep the user's task.
     pub(super) fn seen(&self, session: &Session) -> (String, String) {
-        match self.guide.solution(Some(session).filter(|_| self.is_play_on_stage())) {
+        match self.guide.solution(self.is_play_on_stage().then_some(session)) {
             Some((code, solution)) => with_task(self.in_sight(session), code, solution),
             None => self.in_sight(session),
         }
