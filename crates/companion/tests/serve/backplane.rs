@@ -197,3 +197,27 @@ fn everybody_keeps_their_number_when_the_backplane_has_lost_its_data() {
     redis.ask("FLUSHALL");
     assert_eq!([lease("c", 0), lease("b", 2), lease("a", 1)], [Some(0), Some(2), Some(1)]);
 }
+
+/// A companion that had to retry after each conflict would wait for the disk each time, and could starve.
+#[test]
+#[ignore = "needs redis-server"]
+fn a_batch_moves_up_behind_newer_entries_unless_one_may_be_its_copy() {
+    let Some(redis) = Redis::start() else { return };
+    let mut connection = redis::Client::open(redis.url()).unwrap().get_connection().unwrap();
+    let script = redis::Script::new(concat!(
+        include_str!("../../src/chat/store/backplane/touch.lua"),
+        include_str!("../../src/chat/store/backplane/append.lua")
+    ));
+    // The message's id is its author's number for it. At most three entries are read.
+    let mut append = |(seq, id): (u64, u64), mine: u64| {
+        let mut call = script.key("stream");
+        call.arg(seq).arg(id).arg(3).arg(100).arg(3_600);
+        call.arg(mine).arg(format!(r#"{{"who":"7","mine":{mine}}}"#));
+        call.invoke::<(u64, redis::Value)>(&mut connection).unwrap().0
+    };
+    assert_eq!([append((0, 0), 11), append((0, 0), 12)], [1, 2]);
+    assert_eq!(append((1, 11), 12), 0, "a copy");
+    assert_eq!(append((1, 99), 13), 0, "another stream");
+    assert_eq!(append((1, 11), 13), 3);
+    assert_eq!(append((1, 11), 14), 0, "a copy may be among the entries that were not read");
+}

@@ -165,29 +165,20 @@ async fn an_option_gives_the_number_of_replicas() {
     Chat::begin(server).await;
 }
 
-/// Each attempt takes a second here. So a companion that had to repeat it after each conflict would never be first.
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test]
 #[ignore = "needs redis-server"]
-async fn a_busy_companion_does_not_starve_another_while_both_wait_for_the_disk() {
-    let Some(program) = redis::latest() else { return };
-    let (redis, folder) = (Redis::with(&program, "--appendonly yes"), Folder::new());
-    let [busy, quiet] = [(); 2].map(|()| companion(&folder, &redis.url(), &[]));
-    let (mut bo, _) = Client::join(quiet.address, "Bo", None).await;
-    let talking =
-        people(2).into_iter().map(|one| tokio::spawn(talk(one, busy.address, 0))).collect();
-    bo.said().await.unwrap();
-    for mine in 1..=3 {
-        bo.say(mine, None, "May I?").await;
-        let mut batches = 0;
-        let stored = bo.until(|tell| {
-            batches += usize::from(matches!(tell, Tell::Said { .. }));
-            assert!(batches < 20, "the message is not stored");
-            matches!(tell, Tell::Stored { .. }).then_some(())
-        });
-        stored.await.unwrap();
+async fn a_redis_that_syncs_once_a_second_needs_waitaof() {
+    for program in redis::both() {
+        let (redis, folder) = (Redis::with(&program, "--appendonly yes"), Folder::new());
+        let server = companion(&folder, &redis.url(), &[]);
+        if redis.ask("COMMAND INFO waitaof").contains("waitaof") {
+            Chat::begin(server).await;
+            assert!(redis.ask("INFO commandstats").contains("cmdstat_waitaof"));
+        } else {
+            assert_eq!(get(server.address, "/readyz").await.status, 503);
+            assert!(server.end_by("TERM").1.contains("appendfsync always"));
+        }
     }
-    busy.kill();
-    gather(talking).await;
 }
 
 #[tokio::test]
