@@ -33,7 +33,10 @@ impl Task {
         let own = self.hub.name;
         match notification {
             Notification::Missed => self.is_behind = true,
-            Notification::News(News::Stored { after, entries }) if after == self.room.tail() => {
+            // Every stream has the same start, so late news of a lost stream would pass for the first entries.
+            Notification::News(News::Stored { after, entries })
+                if after == self.room.tail() && after.seq > 0 =>
+            {
                 self.learn(entries.into_iter().map(|(seq, record)| record.entry(seq)).collect());
             }
             Notification::News(News::Stored { entries, .. }) => {

@@ -77,6 +77,9 @@ async fn news_of_another_stream_are_not_taken_for_what_comes_next() {
         let entries = vec![(after + 1, serde_json::from_str(record).unwrap())];
         Notification::News(News::Stored { after: at(after), entries })
     };
+    let entries = vec![(1, serde_json::from_str(record).unwrap())];
+    task.on_notification(Notification::News(News::Stored { after: Position::START, entries }));
+    assert_eq!((task.room.tail().seq, std::mem::take(&mut task.is_behind)), (0, true));
     task.room = Room::new(task.hub.limits.hold(), at(1));
     task.on_notification(news(1));
     assert_eq!((task.room.tail().seq, task.is_behind), (2, false));
