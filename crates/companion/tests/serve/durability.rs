@@ -116,7 +116,7 @@ async fn no_companion_hands_on_a_message_that_a_replica_lacks() {
         let (mut bo, _) = Client::join(second.address, "Bo", None).await;
         replica.freeze();
         chat.waits().await;
-        assert!(primary.ask(&format!("XLEN faultline:chat:stream:{ROOM}")).contains('2'));
+        until(|| primary.ask(&format!("XLEN faultline:chat:stream:{ROOM}")).contains('2')).await;
         // Ada resends at a companion that has the room open, and Cy opens it at another.
         let (mut ada, welcome) = Client::join(second.address, "Ada", None).await;
         assert_eq!(welcome.past.len(), 1);
