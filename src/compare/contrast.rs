@@ -1,7 +1,7 @@
 //! The parameter that is most worth turning: a comparison opens with it. It is found by trying, so no lab has to
 //! name one, and it fits the user's own runs too.
 
-use kernel::{Figure, Range, Recipe, Run, Time, Verdict};
+use kernel::{Figure, Range, Rank, Recipe, Run, Time, Verdict};
 use lab_kit::Entry;
 
 /// Each setting is tried for so many steps.
@@ -70,7 +70,7 @@ fn candidates(entry: &Entry, values: &[i64]) -> impl Iterator<Item = (usize, i64
                 if value == param.default { &mut defaults } else { &mut choices }
                     .push((nth, value));
             }
-        } else if param.major {
+        } else if param.rank == Rank::Major {
             numbers.push((nth, (own * 2).clamp(low, high)));
         }
     }

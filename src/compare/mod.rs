@@ -350,7 +350,7 @@ impl ComparePage {
         let sides = (0..2).map(|side| self.side(ctx, &pair.sides()[side], side));
         let main = tag!(main, class: "compare", id: "main")
             .child(headline)
-            .maybe(lab.document.map(|key| {
+            .maybe(lab.input.document.map(|key| {
                 texts::link_field(key, &self.link_field, link.callback(CompareMsg::Paste))
             }))
             .child(self.change(ctx))
@@ -396,7 +396,7 @@ impl ComparePage {
             is_plain: false,
             at,
             step: None,
-            injected_fault: Some(("Break both", pair.sides()[0].entry().card.injected_fault)),
+            injected_fault: Some("Break both"),
             on,
         };
         [charts.unwrap_or_default(), transport(&shown, timeline(by_time))].into_iter().collect()

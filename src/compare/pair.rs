@@ -46,7 +46,7 @@ impl Pair {
     pub fn contrast(&mut self, has_time: &dyn Fn() -> bool) -> bool {
         let is_due = self.is_met && std::mem::take(&mut self.wants_contrast);
         let (entry, recipe) = (self.sides[1].entry(), self.sides[1].run().recipe());
-        let turn = || match entry.document {
+        let turn = || match entry.input.document {
             Some(_) => contrast::doubled(entry, &recipe.params),
             None => contrast::turn(entry, recipe, has_time),
         };

@@ -13,13 +13,13 @@ use widgets::tag::{Tag, Value};
 /// What a run has and another has not, in a few words: in its text, where it has one, and in its parameters.
 pub fn differences(entry: &Entry, of_text: &str, values: &[i64], others: &[i64]) -> String {
     // The parameters that choose a text say nothing beyond that text.
-    let params = if entry.document.is_some() { entry.listed_params } else { entry.params };
+    let params = if entry.input.document.is_some() { entry.listed_params } else { entry.params };
     let differs =
         params.iter().zip(values.iter().zip(others)).filter(|(_, (own, other))| own != other);
-    let settings = differs.map(|(param, (value, _))| entry.setting(param, *value));
+    let settings = differs.map(|(param, (value, _))| param.setting(*value));
     let of_text = (!of_text.is_empty()).then(|| of_text.to_owned());
     let words: Vec<String> = of_text.into_iter().chain(settings).collect();
-    match (words.is_empty(), entry.document) {
+    match (words.is_empty(), entry.input.document) {
         (true, Some(key)) => ["the same ", key, " and parameters"].concat(),
         (true, None) => "the same parameters".to_owned(),
         (false, _) => words.join(" · "),

@@ -71,7 +71,7 @@ pub fn progress() -> Option<Tag> {
 
 /// The label and the page of a lab's shortcut.
 pub fn shortcut(lab: &Listing) -> Option<(&'static str, Route)> {
-    lab.roles.iter().find_map(|role| match *role {
+    lab.card.roles.iter().find_map(|role| match *role {
         Role::Shortcut(label, query) => {
             Some((label, Route::read(&(Route::lab(lab.card.slug).write() + query))))
         }
@@ -81,7 +81,7 @@ pub fn shortcut(lab: &Listing) -> Option<(&'static str, Route)> {
 
 /// The line on a prototype's card.
 pub fn tagline(lab: &Listing) -> Option<&'static str> {
-    lab.roles
+    lab.card.card.roles
         .iter()
         .find_map(|role| if let Role::Tagline(line) = *role { Some(line) } else { None })
 }
@@ -98,8 +98,7 @@ pub fn featured(lab: &'static Listing, card: Tag) -> Tag {
 
 /// The lab at the stop that stands for it, where a thing can be dragged. It takes the place of the card's picture.
 fn hero(lab: &'static Listing) -> Option<Tag> {
-    let caption = lab
-        .roles
+    let caption = lab.card.roles
         .iter()
         .find_map(|role| if let Role::Hero(it) = *role { Some(it) } else { None })?;
     let live = THUMB.here().map(|draw| draw(ThumbProps { lab: LabRef(lab), is_touchable: true }));

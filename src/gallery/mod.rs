@@ -118,7 +118,7 @@ impl Gallery {
 /// Where a lab's card leads: to *Play*. A prototype has a link of its own for that, and an editor needs its story.
 fn entrance(lab: &Listing) -> Route {
     let is_editor =
-        lab.roles.iter().any(|role| matches!(role, Role::DesignBoard | Role::CodeJudge));
+        lab.card.roles.iter().any(|role| matches!(role, Role::DesignBoard | Role::CodeJudge));
     let story = Route::lab(lab.card.slug);
     if is_editor || FEATURED.contains(&lab.card.slug) {
         story
@@ -197,7 +197,7 @@ fn picture(lab: &'static Listing, is_live: bool) -> Tag {
         .here()
         .filter(|_| is_live)
         .map(|draw| draw(ThumbProps { lab: LabRef(lab), is_touchable: false }));
-    tag!(div, class: "thumb", "aria-hidden": "true", title: lab.picture)
+    tag!(div, class: "thumb", "aria-hidden": "true", title: lab.card.picture)
         .children(still(slug))
         .maybe(live)
 }

@@ -143,8 +143,9 @@ impl Attempt {
     /// The topic of the picture, where the lab has one for tasks, or for the answer to this guess.
     pub fn topic(&self, practice: &Practice) -> Option<&'static str> {
         let is_guessed = matches!(self.stand, Stand::Guessed(..));
-        let of_guess = practice.guess_topics.iter().find(|it| is_guessed && it.0 == self.task.code);
-        of_guess.map(|it| it.1).or(practice.task_topic)
+        let of_guess =
+            practice.guess_topics.iter().find(|it| is_guessed && it.challenge == self.task.code);
+        of_guess.map(|it| it.topic).or(practice.task_topic)
     }
 
     /// Whether moves other than parameters are allowed.
@@ -205,7 +206,7 @@ impl Attempt {
             }
             Msg::Reseed(_) | Msg::Load(_) | Msg::Write(_) => None,
             Msg::Act(text) => Some(text.clone()),
-            Msg::Break => session.entry().injected_fault(run.machine()),
+            Msg::Break => session.entry().fault_action(run.machine()),
             Msg::UserAction(user_action) => Some(name_of(run, user_action)),
             Msg::Event(_, Handling::Fire) => Some("!fire".to_owned()),
             Msg::Event(_, Handling::Drop) => Some("!drop".to_owned()),
@@ -250,11 +251,9 @@ impl Attempt {
         match (ask, challenge.and_then(|it| it.guess)) {
             (Ask::Guess(mine), Some(guess)) => {
                 let run = self.played(entry.begin(guess.scene)?, session)?;
-                let (truth, how) = guess.yes.judge(entry, &run)?;
+                let (truth, _) = guess.yes.judge(entry, &run)?;
                 replay(run, 0, guess.yes, session)?;
-                let is_its = |answer: &&(&str, &str)| Some(answer.0) == challenge.map(|it| it.key);
-                let why = entry.answers.iter().find(is_its).map_or(how, |it| it.1.to_owned());
-                Ok(Stand::Guessed(guess.ask, *mine, truth, why))
+                Ok(Stand::Guessed(guess.ask, *mine, truth, guess.why.to_owned()))
             }
             (Ask::Judge, _) => {
                 session.pause();

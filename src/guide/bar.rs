@@ -345,13 +345,11 @@ fn of_task(lab: LabRef, task: &CurrentTask, is_embed: bool) -> Parts {
 
 /// A task after its guess: what is to be done, how the attempt stands, and the goals.
 fn of_attempt(lab: LabRef, task: &CurrentTask, mut buttons: Vec<Button>, is_embed: bool) -> Parts {
-    let (challenges, practice) = (lab.0.guide.challenges, &lab.0.practice);
-    let titled = task.nth.and_then(|nth| practice.challenges.get(nth));
-    let mut text = Vec::from_iter(titled.map(|it| heading(it.0)));
+    let challenges = lab.0.guide.challenges;
+    let challenge = task.nth.and_then(|nth| challenges.get(nth));
+    let mut text = Vec::from_iter(challenge.map(|challenge| heading(challenge.title)));
     text.extend(preface(task));
     text.push(said(lab, &task.ask));
-    let tool = practice.tool.filter(|_| !is_embed);
-    text.extend(tool.map(|(link, id)| tag!(p).child(tag!(a, href: ["#", id].concat()).text(link))));
     text.push(verdict_kind(task));
     let mut unannounced = vec![checklist(task)];
     let replacement = task.nth.filter(|_| !is_embed).and_then(|nth| replacement(lab, nth));

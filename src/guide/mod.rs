@@ -27,7 +27,7 @@ use crate::session::{BY_EVENTS, Msg, Session};
 use crate::shell::progress::{self, Progress};
 use crate::shell::route::{Route, STORY, TASK};
 use attempt::{Attempt, Stand};
-use kernel::{Machine, Time, Verdict, Watch, link};
+use kernel::{Machine, Time, Verdict, Watch};
 use lab_kit::Entry;
 use lab_kit::guide::{Assignment, Directions, Look, Stop, Touch};
 
@@ -197,7 +197,7 @@ impl Guide {
             Mode::Story(_) => ([STORY, "end"].concat(), String::new()),
             _ => {
                 let task = self.attempt.as_ref().map(|it| [TASK, &it.task.code].concat());
-                (task.unwrap_or_default(), link::write(self.entry.params, session.run()))
+                (task.unwrap_or_default(), session.link())
             }
         }
     }

@@ -43,15 +43,14 @@ pub fn practice(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>)
 }
 
 fn challenges(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Tag {
-    let titled = lab.0.guide.challenges.iter().zip(lab.0.practice.challenges).enumerate();
-    let lines = titled.map(|(nth, (it, (title, _)))| {
+    let lines = lab.0.guide.challenges.iter().enumerate().map(|(nth, it)| {
         let is_done = progress.has(&[progress::TASK, it.key].concat());
-        let start = button(("Challenge", nth), (title, it.ask), is_done);
+        let start = button(("Challenge", nth), (it.title, it.ask), is_done);
         // Terms are explained once the text stands on the stage.
         let ask = prose(tag!(p), it.ask, &Explainer::silent());
         tag!(li)
             .child(start.clicked(on_click(on, Msg::Guide(Ask::Task(it.key.to_owned())))))
-            .child(tag!(div).child(tag!(b).text(*title)).child(ask))
+            .child(tag!(div).child(tag!(b).text(it.title)).child(ask))
     });
     section("Challenges").child(tag!(ul, class: "to-do").children(lines))
 }

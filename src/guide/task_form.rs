@@ -45,7 +45,7 @@ impl Form {
 
     /// The task that starts with a recipe.
     pub fn task(&self, entry: &Entry, recipe: &Recipe) -> Result<Assignment, String> {
-        let task = match entry.document {
+        let task = match entry.input.document {
             Some(_) => Assignment::set_on_text(entry, recipe)?,
             None => Assignment::set(entry, recipe, self.law, self.moves)?
                 .allowing(entry, &self.params)?,
@@ -56,7 +56,7 @@ impl Form {
 
 /// The property that a run violates first, as far as a task would judge it. The picture may not have come so far.
 pub(super) fn first_violated(entry: &Entry, recipe: &Recipe) -> Option<usize> {
-    let recipe = entry.document.is_none().then_some(recipe)?;
+    let recipe = entry.input.document.is_none().then_some(recipe)?;
     let steps = Assignment::set(entry, recipe, 0, 1).ok()?.with(|task| task.steps);
     let mut run = entry.start(recipe.clone()).ok()?;
     run.advance(Time::END, steps);
@@ -68,7 +68,7 @@ pub(super) fn first_violated(entry: &Entry, recipe: &Recipe) -> Option<usize> {
 
 /// The sheet, and the button that opens it.
 pub(super) fn sheet(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>) -> Tag {
-    let about = match lab.document {
+    let about = match lab.input.document {
         Some(key) => format!(
             "A task starts with the {key} in the picture. Its load, faults and SLOs stay as they are. Learners \
              change the rest until it meets every SLO. Write your own {key} in the tab Play."
@@ -92,7 +92,7 @@ pub(super) fn sheet(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<M
             .child(tag!(p, class: "empty").text(about))
             .child(tag!(label).text("Title").child(title))
             .child(tag!(label).text("Your words to the learners").child(words))
-            .maybe(lab.document.is_none().then(|| rules(lab, laws, shown.proposed)))
+            .maybe(lab.input.document.is_none().then(|| rules(lab, laws, shown.proposed)))
             .child(tag!(footer).child(buttons).child(made(lab, shown)));
     let open = tag!(button, popovertarget: SHEET).clicked(on_click(on, Msg::Guide(Ask::OpenForm)));
     tag!(section).child(open.text("Set a task for others")).child(sheet)
@@ -117,7 +117,7 @@ fn rules(lab: LabRef, laws: &[LawRow], proposed: Option<usize>) -> Tag {
     let moves = tag!(label).text("Moves ").child(tag!(select, id: "task-moves").children(moves));
     let mut params = tag!(fieldset, id: "task-params")
         .child(tag!(legend).text("Parameters that a fix may change"));
-    for param in lab.0.params.iter().filter(|param| !lab.0.scenario().has(param.key)) {
+    for param in lab.0.params.iter().filter(|param| !lab.0.practice.scenario.has(param.key)) {
         let tick = tag!(input, "type": "checkbox", name: param.key, checked: true);
         params = params.child(tag!(label).child(tick).text(capital(param.label)));
     }

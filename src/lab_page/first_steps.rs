@@ -10,7 +10,6 @@ use crate::shell::styles;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::still::{self, DrawPart};
 use crate::ui::tab_row::Tab;
-use lab_kit::steps::Steps;
 use lab_kit::{Chunk, chunk};
 use yew::prelude::*;
 
@@ -40,7 +39,7 @@ static FIRST_STEPS: Chunk<&'static FirstSteps> = chunk!(page_steps: &'static Fir
 impl FirstSteps {
     /// The chunk, where it is here and the lab has the three steps. Its style is adopted.
     pub fn here(lab: LabRef) -> Option<&'static FirstSteps> {
-        Steps::of(&lab)
+        lab.steps()
             .and(FIRST_STEPS.here())
             .inspect(|first| first.styles.iter().copied().for_each(styles::adopt))
     }

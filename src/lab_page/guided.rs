@@ -265,7 +265,8 @@ impl LabPage {
         if let Some(tab) = tab {
             self.lead_to(tab);
         }
-        let is_unfinished = self.session.as_ref().is_ok_and(|it| it.needs_more_presses());
+        let is_unfinished =
+            self.session.as_ref().is_ok_and(|it| it.needs_more_presses() || it.is_refused());
         if let Some(step) = taken.filter(|step| *step != Step::Use || !is_unfinished) {
             self.tick(ctx, step);
         }

@@ -13,7 +13,7 @@ use crate::terms;
 use crate::ui::still::{Part, draw_story, still_by};
 use crate::ui::tab_row::{Tab, tabs};
 use kernel::decimal::fixed;
-use lab_kit::steps::Steps;
+use lab_kit::play::Play;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -25,8 +25,8 @@ impl LabPage {
         }
         let tab = self.show.tab;
         let scenery = tab.has_stage().then(|| {
-            let may_break = tab != Tab::Check
-                && (self.guide.is_in_task() || Steps::of(session.entry()).is_none());
+            let may_break =
+                tab != Tab::Check && (self.guide.is_in_task() || session.entry().steps().is_none());
             let player = self.controls.filter(|_| tab != Tab::Story);
             tag!(div, class: "scenery")
                 .maybe(self.controls.and_then(|controls| (controls.heading)(self, ctx, session)))

@@ -4,6 +4,7 @@
 mod address;
 mod archive;
 mod controls;
+mod double_tap;
 mod first_steps;
 mod guided;
 mod layout;
@@ -20,12 +21,10 @@ use crate::guide::{self, Ask, Guide};
 use crate::player::keyboard::{self, Intent};
 use crate::session::{Autoplay, Msg, Pacing, Session};
 use crate::share::{Embed, Feedback, Told, Wanted};
-use crate::shell::browser;
-use crate::shell::help;
 use crate::shell::masthead::unplayable;
-use crate::tabs::check;
-use crate::tabs::code;
+use crate::shell::{browser, help};
 use crate::tabs::many::{self, PageCommand};
+use crate::tabs::{check, code};
 use crate::ui::lab_ref::LabRef;
 use crate::ui::tab_row::Tab;
 use address::Address;
@@ -106,6 +105,7 @@ pub struct LabPage {
     /// What is to come into view once the page is drawn, by its id.
     wanted: Option<&'static str>,
     _keys: [EventListener; 3],
+    _taps: EventListener,
 }
 
 /// What happens to a page.
@@ -203,6 +203,7 @@ impl Component for LabPage {
             frame_ms: None,
             wanted: None,
             _keys: keyboard::listen(&ctx.link().callback(PageMsg::Key)),
+            _taps: double_tap::listen(),
         };
         page.follow(ctx);
         page.follow_tab(ctx);
@@ -253,6 +254,10 @@ impl Component for LabPage {
                         && self.guide.gesture_topic(session).is_some() =>
             {
                 self.guide.touch(session);
+                self.renew(ctx);
+            }
+            PageMsg::Do(Msg::Typed(text)) => {
+                session.note_typed(text);
                 self.renew(ctx);
             }
             PageMsg::Here => {}
@@ -379,7 +384,10 @@ impl LabPage {
             self.wake(ctx);
             return true;
         }
-        if session.entry().document.is_some() && session.is_playing() && keyboard::is_replaced() {
+        if session.entry().input.document.is_some()
+            && session.is_playing()
+            && keyboard::is_replaced()
+        {
             session.pause();
             self.show.is_behind = true;
         }

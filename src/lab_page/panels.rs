@@ -7,7 +7,7 @@ use crate::tabs::many::{MANY, ManyProps};
 use crate::tabs::real::RealTab;
 use crate::ui::still::Part;
 use crate::ui::tab_row::Tab;
-use lab_kit::steps::Steps;
+use lab_kit::play::Play;
 use lab_kit::view::lazy::later;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -46,7 +46,7 @@ impl LabPage {
         });
         let real = (lab.real)().map(|_| {
             let (wanted, on_want) = (self.address.real().to_owned(), self.on_want.clone());
-            let onward = Steps::of(&lab).map(|_| {
+            let onward = lab.steps().map(|_| {
                 let button = tag!(button, class: "go")
                     .clicked(ctx.link().callback(|_| PageMsg::BreakAfterReal))
                     .text("Next: break it, in the simulation →");

@@ -11,7 +11,6 @@ use crate::share::Wanted;
 use crate::shell::route::Route;
 use crate::tabs::code::has_code;
 use crate::ui::still::Part;
-use lab_kit::steps::{Second, Steps};
 use labs::roles;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -40,7 +39,7 @@ impl LabPage {
             .child(fold("log", "Log", None, false).child(self.still(log)));
         let mut parts = self.steps_column(ctx, session);
         parts.push(folds.into());
-        parts.extend((has_code(lab) || Steps::of(&lab).is_some()).then(|| self.foot(ctx).into()));
+        parts.extend((has_code(lab) || lab.steps().is_some()).then(|| self.foot(ctx).into()));
         if let Some(own) = self.own_side(ctx, session) {
             // The column keeps its place among the parts, and so its state, when the line is left.
             let is_led = self.guide.mode() != Mode::Free;
@@ -54,7 +53,7 @@ impl LabPage {
     pub(super) fn steps_column(&self, ctx: &Context<Self>, session: &Session) -> Vec<Html> {
         let lab = ctx.props().lab;
         let mut parts = vec![self.still(Part::Presets(lab, self.show.reading.preset))];
-        match Steps::of(&lab) {
+        match lab.steps() {
             Some(steps) => parts.extend(self.three_steps(ctx, session, steps)),
             None => parts.extend([
                 self.still(Part::Ordinary(lab, self.show.buttons.clone())),
@@ -65,40 +64,35 @@ impl LabPage {
     }
 
     fn faults(&self, ctx: &Context<Self>) -> Tag {
-        let lab = ctx.props().lab;
-        // Under another preset the injected fault may be another.
-        let has_steps = Steps::of(&lab).is_some();
-        let is_opening = self.show.reading.caption.home == lab.play_preset() && !has_steps;
-        let (injected_fault, question) = lab.first_try;
-        let hint = tag!(p, class: "empty", hidden: !is_opening)
-            .text(["Press “Break it” to ", injected_fault, ". ", question].concat());
-        fold(
-            "faults",
-            if has_steps { "More faults" } else { "Faults and other actions" },
-            None,
-            false,
-        )
-        .child(hint)
-        .child(self.still(Part::Actions(self.show.buttons.clone())))
+        let title = if ctx.props().lab.steps().is_some() {
+            "More faults"
+        } else {
+            "Faults and other actions"
+        };
+        match self.show.buttons.has_others() {
+            true => fold("faults", title, None, false)
+                .child(self.still(Part::Actions(self.show.buttons.clone()))),
+            false => tag!(div),
+        }
     }
 
     /// The main parameter, the others, and how the run is played.
     fn parameters(&self, ctx: &Context<Self>, session: &Session) -> Tag {
         let (lab, reading) = (ctx.props().lab, &self.show.reading);
         let fixed = || reading.fixed.clone();
-        let (main, mut others): (_, Vec<_>) = match Second::chosen(&lab, &reading.params) {
-            Some(second) => {
-                let mut own = second
-                    .params
+        let (main, mut others): (_, Vec<_>) = match lab.is_by_hand(&reading.params) {
+            true => {
+                let mut own = lab
+                    .play
+                    .by_hand_params
                     .iter()
                     .filter_map(|key| lab.params.iter().position(|it| it.key == *key));
                 (own.next(), own.collect())
             }
-            None => (lab.main_param(), (0..lab.listed_params.len()).collect()),
+            false => (lab.main_param(), (0..lab.listed_params.len()).collect()),
         };
         others.retain(|nth| Some(*nth) != main);
-        let hint =
-            main.map(|nth| tag!(small).text(lab.setting(&lab.params[nth], reading.params[nth])));
+        let hint = main.map(|nth| tag!(small).text(lab.params[nth].setting(reading.params[nth])));
         let main = main.map(|nth| self.still(Part::Param(lab, nth, reading.params[nth], fixed())));
         let compare = tag!(button, title: "Two runs side by side, played together")
             .clicked(ctx.link().callback(|_| PageMsg::Share(Wanted::Compare)))
@@ -116,12 +110,12 @@ impl LabPage {
         fold("parameters", "Parameters", hint, false).child(settings)
     }
 
-    /// This fold opens by itself when a property is violated. A second model may have none.
+    /// This fold opens by itself when a property is violated.
     fn invariants(&self) -> Tag {
         let rows = &self.show.reading.laws;
         let (hint, is_violated) = laws::overall_verdict(rows);
         let fold = fold("invariants", laws::title(rows), Some(hint), is_violated);
-        if rows.is_empty() { tag!(div) } else { fold.child(self.laws()) }
+        fold.child(self.laws())
     }
 
     /// The links to the lab's code, and to the next lab on the path.

@@ -2,11 +2,11 @@
 //!
 //! *Play*, *Practice*, *Many runs* and a user's own search share one run. A story and a question of *Check* borrow
 //! the stage for runs of their own. That run of *Play* waits meanwhile, and is back with the next of those tabs.
-//! A run of a lab's second model waits in the same way on every tab that searches or measures.
+//! A run by hand waits in the same way on every tab that searches or measures. Its parameters stay on the stage.
 
 use super::LabPage;
 use crate::guide::{Ask, Mode};
-use crate::session::{Msg, SetAside};
+use crate::session::{Msg, Session, SetAside};
 use crate::tabs::check::{Asked, Heading, Inquiry, PageCommand};
 use crate::ui::tab_row::Tab;
 use kernel::link;
@@ -28,7 +28,7 @@ pub(super) struct Runs {
     pub(super) heading: Option<Heading>,
     /// Whether a question has put its run on the stage.
     pub(super) is_borrowed: bool,
-    /// Whether the lab's first preset is on the stage, in place of a run of its second model.
+    /// Whether the system of a run by hand is on the stage, under its own workload.
     pub(super) is_stand_in: bool,
     /// The run that a user has chosen or changed in *Play*.
     waiting: Option<SetAside>,
@@ -41,27 +41,22 @@ impl LabPage {
             && !matches!(self.guide.mode(), Mode::Story(_))
     }
 
-    /// Whether the run of *Play* is another than the one that it opens on, and can be searched and measured.
+    /// Whether the run of *Play* is another than the one that it opens on.
     pub(super) fn has_own_run(&self) -> bool {
         match &self.session {
-            Ok(session) if self.is_play_on_stage() => {
-                !session.is_opening() && !session.is_second_model()
-            }
-            _ => self.runs.waiting.as_ref().is_some_and(|it| !it.is_second_model),
+            Ok(session) if self.is_play_on_stage() => !session.is_opening(),
+            _ => self.runs.waiting.is_some(),
         }
     }
 
-    /// Sets a run of the lab's second model aside, unless the tab is one that can show it.
-    pub(super) fn stand_in_for_second_model(&mut self) {
+    /// Sets a run by hand aside, unless the tab is one that can show it.
+    pub(super) fn put_stand_in(&mut self) {
         if matches!(self.show.tab, Tab::Check | Tab::Many | Tab::Practice)
             && self.is_play_on_stage()
-            && self.session.as_ref().is_ok_and(|it| it.is_second_model() && it.journey().is_none())
+            && self.session.as_ref().is_ok_and(|it| it.needs_stand_in() && it.journey().is_none())
         {
             self.set_play_aside();
-            if let Ok(session) = &mut self.session {
-                session.apply(Msg::Preset(0));
-                session.pause();
-            }
+            self.session.iter_mut().for_each(Session::start_stand_in);
             self.runs.is_stand_in = true;
         }
     }
@@ -79,7 +74,7 @@ impl LabPage {
     pub(super) fn stage_for(&mut self, tab: Tab) {
         let is_fresh = matches!(self.guide.mode(), Mode::Story(_));
         let is_arriving = self.session.as_ref().is_ok_and(|it| it.journey().is_some());
-        let has_text = self.session.as_ref().is_ok_and(|it| it.entry().document.is_some());
+        let has_text = self.session.as_ref().is_ok_and(|it| it.entry().input.document.is_some());
         match (tab, self.runs.inquiry) {
             _ if tab == self.show.tab => {}
             (Tab::Story, _) => {
@@ -120,7 +115,7 @@ impl LabPage {
             PageCommand::Question(nth) => self.ask(nth),
             PageCommand::OwnRun => {
                 self.bring_play_back();
-                self.stand_in_for_second_model();
+                self.put_stand_in();
                 self.search(From::Start);
                 self.borrow_stage(Inquiry::OwnRun);
             }
@@ -137,6 +132,7 @@ impl LabPage {
                 }
             }
             PageCommand::PlayOn => {
+                self.keep_address();
                 self.take_over_stage();
                 self.show.tab = Tab::Play;
                 self.wanted = Some(super::guided::TOP);

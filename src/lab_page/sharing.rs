@@ -129,7 +129,7 @@ pub(super) fn compare(session: &Session) {
 /// The page on which the run of a packed text stands left of this one. Both start under the same parameters and seed.
 pub(super) fn beside_text(session: &Session, packed: String) -> Option<Route> {
     let (entry, own) = (session.entry(), session.run().recipe());
-    let other = Document { key: entry.document?, packed }.register();
+    let other = Document { key: entry.input.document?, packed }.register();
     let link = |data| {
         let run = entry.start(Recipe { data, inputs: Vec::new(), ..own.clone() }).ok()?;
         Some(link::write(entry.params, &run))

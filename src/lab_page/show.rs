@@ -111,6 +111,7 @@ impl Show {
                 coming = buttons.set_ordinary(&session.coming_ordinary_actions(), &coming);
             }
         }
+        buttons.set_repair(self.reading.repair.clone(), !was_arranged);
         let others = buttons.set_ordinary(ordinary, &self.reading.actions);
         if was_arranged {
             buttons.follow(&others);

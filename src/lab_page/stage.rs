@@ -87,7 +87,7 @@ impl LabPage {
         let (reach, marks) = (run.reach(), self.show.marks.clone());
         // Each step of a verdict's counterexample is a recorded input, and its instants mean little.
         let is_all_recorded = |steps: u64| {
-            session.entry().document.is_some() && steps == run.recipe().inputs.len() as u64
+            session.entry().input.document.is_some() && steps == run.recipe().inputs.len() as u64
         };
         let (least, ghosts) = (session.first_stretch(), self.show.ghosts.clone());
         let by_time = Timeline { at, reach: reach.at, least, marks, ghosts, on: &self.on };
@@ -116,17 +116,15 @@ impl LabPage {
             is_plain: self.show.tab == Tab::Play && ctx.props().embed.is_none(),
             at,
             step: Some(self.show.reading.playhead.step),
-            injected_fault: may_break.then_some(("Break it", ctx.props().lab.card.injected_fault)),
+            injected_fault: may_break.then_some("Break it"),
             on: &self.on,
         };
         [charts.unwrap_or_default(), transport(&shown, ruler)].into_iter().collect()
     }
 
     /// What there is to read and to use below the player. It is hidden on other tabs, so its tools keep their state.
-    /// A task shows it too, where the lab has a tool for tasks.
     pub(super) fn details(&self, ctx: &Context<Self>, session: &Session) -> Tag {
-        let has_tool = self.guide.is_in_task() && ctx.props().lab.practice.tool.is_some();
-        let is_shown = self.show.tab == Tab::Play || self.show.tab == Tab::Practice && has_tool;
+        let is_shown = self.show.tab == Tab::Play;
         let details = tag!(div, class: "details", id: "details", hidden: !is_shown);
         match self.controls.filter(|_| is_shown || self.show.below > 0) {
             Some(controls) => details.child((controls.details)(self, ctx, session)),
@@ -159,7 +157,7 @@ impl LabPage {
             .child(tag!(div, hidden: !is_task).maybe(is_task.then(log)))
             .child(event_list(&reading.events, reading.playhead.at, on_event))
             .child(self.still(Part::Figures(reading.figures.clone())))
-            .child(tag!(div, hidden: lab.intake.is_none()).child(data));
+            .child(tag!(div, hidden: lab.input.intake.is_none()).child(data));
         let signs = tag!(div, class: "signs")
             .child(legend(lab.signs, &scene))
             .child(self.still(Part::Tones))

@@ -2,16 +2,17 @@
 
 use super::{LabPage, PageMsg};
 use crate::guide::Mode;
-use crate::panels::requests::{requests, tone_of};
+use crate::panels::actions::repair;
+use crate::panels::requests::{requests, start_again, tone_of};
 use crate::session::{Msg, Session};
 use crate::share::Wanted;
+use crate::shell::browser;
 use crate::shell::progress::{self, Progress};
 use crate::shell::route::Route;
 use crate::ui::hear::on_click;
 use crate::ui::still::Part;
 use crate::ui::tab_row::Tab;
-use kernel::Verdict;
-use lab_kit::steps::{Outcome, Steps};
+use lab_kit::play::{LabLink, Outcome, Play};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -39,7 +40,7 @@ impl LabPage {
     /// Ticks a step, and counts it towards the learner's path.
     pub(super) fn tick(&mut self, ctx: &Context<Self>, step: Step) {
         let lab = ctx.props().lab;
-        if Steps::of(&lab).is_some() && !std::mem::replace(&mut self.taken.0[step as usize], true) {
+        if lab.steps().is_some() && !std::mem::replace(&mut self.taken.0[step as usize], true) {
             Progress::of(lab.card.slug).note(lab.card.slug, progress::STEPS[step as usize]);
         }
     }
@@ -47,14 +48,14 @@ impl LabPage {
     /// Does what a reading of the session needs first, in a lab with the steps.
     pub(super) fn prepare(&mut self) {
         self.settle_task();
-        self.stand_in_for_second_model();
+        self.put_stand_in();
         self.name_fault();
     }
 
     /// Notes what *Break it* will do, while that is in sight.
     pub(super) fn name_fault(&mut self) {
         let is_shown =
-            |session: &&Session| self.show.tab == Tab::Play && Steps::of(session.entry()).is_some();
+            |session: &&Session| self.show.tab == Tab::Play && session.entry().steps().is_some();
         if let Some(session) = self.session.as_ref().ok().filter(is_shown) {
             self.show.fault = session.fault_label();
         }
@@ -67,9 +68,10 @@ impl LabPage {
         self.tick(ctx, Step::Prove);
         self.keep_address();
         // A link leads to another lab's question.
-        if let Some(steps) = Steps::of(&lab).filter(|it| it.checked_in.is_none()) {
+        if let Some(steps) = lab.steps().filter(|it| it.checked_in.is_none()) {
             self.ask(steps.question_in(&lab).unwrap_or(0));
             self.show_tab(ctx, Tab::Check);
+            browser::focus(&["#", Tab::Check.id()].concat());
         }
     }
 
@@ -88,14 +90,14 @@ impl LabPage {
         &self,
         ctx: &Context<Self>,
         session: &Session,
-        steps: &Steps,
+        steps: &Play,
     ) -> [Html; 4] {
         let lab = ctx.props().lab;
         let class = |step: Step| (self.taken.next() == Some(step as usize)).then_some("go");
-        let fault = tag!(button, class: class(Step::Break), "aria-label": ["Break it: ", &self.show.fault].concat())
+        let fault = tag!(button, class: class(Step::Break), "data-once": true, "aria-label": ["Break it: ", &self.show.fault].concat())
             .clicked(on_click(&self.on, Msg::Break))
             .text(self.show.fault.clone());
-        let (question, prove) = if let Some((slug, question)) = steps.checked_in {
+        let (question, prove) = if let Some(LabLink { slug, text: question }) = steps.checked_in {
             let address =
                 [&Route::lab(slug).write(), "?tab=check&question=", steps.question].concat();
             let link = tag!(a, class: if class(Step::Prove).is_some() { "button go" } else { "button" }, href: address);
@@ -105,7 +107,7 @@ impl LabPage {
             let question = steps.question_in(&lab).map(|nth| lab.questions.check[nth].text);
             (question, button.clicked(ctx.link().callback(|_| PageMsg::Prove)))
         };
-        let other = steps.checked_in.and_then(|(slug, _)| labs::listed(slug));
+        let other = steps.checked_in.and_then(|link| labs::listed(link.slug));
         let prove = prove.text(match other {
             Some(other) => ["Check it in “", other.card.title, "”"].concat(),
             None => "Check every execution".to_owned(),
@@ -114,7 +116,11 @@ impl LabPage {
         [
             self.step(Step::Use, "Use it")
                 .children(self.requests(ctx, session, steps))
-                .maybe(self.script_toggle(ctx, session, steps))
+                .child(
+                    tag!(div, class: "restarts")
+                        .child(start_again(session, &self.show.buttons, &self.on))
+                        .maybe(self.script_toggle(ctx, session, steps)),
+                )
                 .into(),
             self.step(Step::Break, "Break it").child(fault).into(),
             if has_sentence { self.sentence(ctx).into() } else { self.guide_bar(ctx) },
@@ -141,19 +147,18 @@ impl LabPage {
     }
 
     /// The controls of the first step.
-    fn requests(&self, ctx: &Context<Self>, session: &Session, steps: &Steps) -> [Html; 3] {
+    fn requests(&self, ctx: &Context<Self>, session: &Session, steps: &Play) -> [Html; 3] {
         let lab = ctx.props().lab;
         let plain = self.still(Part::Ordinary(lab, self.show.buttons.clone()));
-        let has_no_button = self.show.reading.ordinary.iter().all(Option::is_none);
-        requests(lab, session, steps, &"own".into(), (plain, has_no_button), &self.on)
+        requests(lab, session, steps, &"own".into(), plain, &self.on)
     }
 
     /// The way to the lab's script, and back from it.
-    fn script_toggle(&self, ctx: &Context<Self>, session: &Session, steps: &Steps) -> Option<Tag> {
+    fn script_toggle(&self, ctx: &Context<Self>, session: &Session, steps: &Play) -> Option<Tag> {
         let lab = ctx.props().lab;
         let (preset, text) = match steps.script_in(&lab)? {
             script if session.is_by_hand() => (script, "Let it run"),
-            _ if steps.second.is_some() => return None,
+            _ if !steps.by_hand_params.is_empty() => return None,
             _ => (lab.play_preset(), "Try it by hand"),
         };
         let start = on_click(&self.on, Msg::Preset(preset));
@@ -179,13 +184,7 @@ impl LabPage {
             }
         };
         let tone = reading.outcome.as_ref().and_then(|it| tone_of(it.tone));
-        let broken = reading
-            .laws
-            .iter()
-            .find(|law| law.is_listed && matches!(law.verdict, Verdict::Broken(_)));
-        let broken = broken
-            .filter(|_| result.is_some() && matches!(tone, Some("lost" | "wait")))
-            .map(|law| ["✕\u{a0}Violated: “", law.name, "”"].concat());
+        let broken = reading.violated.first().map(|law| ["✕\u{a0}Violated: “", law, "”"].concat());
         let share =
             tag!(button, class: "place", "aria-disabled": result.is_none().then_some("true"))
                 .clicked(ctx.link().callback(|_| PageMsg::Share(Wanted::Link)))
@@ -196,6 +195,10 @@ impl LabPage {
         tag!(div, class: "play-outcome", "data-tone": tone)
             .child(live)
             .child(tag!(p, class: "pending").text(pending))
-            .child(share)
+            .child(
+                tag!(div, class: "outcome-keys")
+                    .maybe(repair(&self.show.buttons, &self.on))
+                    .child(share),
+            )
     }
 }

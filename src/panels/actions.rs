@@ -6,7 +6,9 @@ use crate::ui::hear::on_click;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::words::capital;
 use kernel::machine::ActionOffer;
+use lab_kit::play::LabLink;
 use widgets::tag;
+use widgets::tag::Tag;
 use yew::prelude::*;
 
 /// Actions that are in view without *More actions*.
@@ -21,6 +23,8 @@ const IMPOSSIBLE: &str = "Not possible at this moment";
 pub struct Buttons {
     /// The ordinary action that each of their buttons had last, and whether it is possible now.
     ordinary: Vec<Option<(ActionOffer, bool)>>,
+    /// The repair that was on offer last, and whether it still is.
+    repair: Option<(ActionOffer, bool)>,
     /// Each other action, and whether it is possible now.
     listed: Vec<(ActionOffer, bool)>,
     /// How many of them are in view.
@@ -41,13 +45,28 @@ impl Buttons {
             let last = button.take().map(|(action, _)| (action, false));
             *button = offer.clone().map(|action| (action, true)).or(last);
         }
-        let is_other = |action: &&ActionOffer| !offers.iter().flatten().any(|it| it == *action);
+        let repair =
+            self.repair.iter().filter(|(_, is_possible)| *is_possible).map(|(action, _)| action);
+        let own = Vec::from_iter(offers.iter().flatten().chain(repair));
+        let is_other = |action: &&ActionOffer| !own.contains(action);
         menu.iter().filter(is_other).cloned().collect()
     }
 
-    /// Whether no ordinary action is possible.
-    pub fn has_no_request(&self) -> bool {
-        self.ordinary.iter().flatten().all(|(_, is_possible)| !is_possible)
+    /// Follows the repair. Its button stays after it was pressed, and keeps the focus, until the user acts again.
+    pub fn set_repair(&mut self, offer: Option<ActionOffer>, has_acted: bool) {
+        let last = self.repair.take().filter(|(_, was_possible)| *was_possible || !has_acted);
+        self.repair =
+            offer.map(|action| (action, true)).or(last.map(|(action, _)| (action, false)));
+    }
+
+    /// Whether neither an ordinary action nor a repair is possible.
+    pub fn is_stuck(&self) -> bool {
+        self.ordinary.iter().flatten().chain(&self.repair).all(|(_, is_possible)| !is_possible)
+    }
+
+    /// Whether there are other actions than those.
+    pub fn has_others(&self) -> bool {
+        !self.listed.is_empty()
     }
 
     /// Follows a run that plays: an action that is gone is disabled, and a new one is put at the end.
@@ -88,23 +107,29 @@ impl Buttons {
 }
 
 /// The buttons of the ordinary actions, and the link to the lab that uses this system. A button that is not possible
-/// keeps the focus.
+/// keeps the focus, and a press on it says why.
 pub fn ordinary(lab: LabRef, buttons: &Buttons, on: &Callback<Msg>) -> Html {
     let button = |(action, is_possible): &(ActionOffer, bool)| {
-        let hear = is_possible.then(|| on_click(on, Msg::Use(action.text.clone())));
         tag!(button, class: "go", "aria-disabled": (!is_possible).then_some("true"),
             title: (!is_possible).then_some(IMPOSSIBLE))
-        .clicked(hear.unwrap_or_default())
+        .clicked(on_click(on, Msg::Use(action.text.clone())))
         .text(capital(&action.label))
     };
     let buttons: Vec<_> = buttons.ordinary.iter().flatten().map(button).collect();
-    let onward = lab.usage.onward.map(|(words, slug)| {
-        tag!(a, href: Route::lab(slug).write() + "?tab=play").text([words, " →"].concat())
+    let onward = lab.play.onward.map(|LabLink { slug, text }| {
+        tag!(a, href: Route::lab(slug).write() + "?tab=play").text([text, " →"].concat())
     });
     tag!(div, class: "ordinary", role: "group", "aria-label": "Use it", hidden: buttons.is_empty())
         .children(buttons)
         .maybe(onward)
         .into()
+}
+
+/// The button that repairs what is broken.
+pub fn repair(buttons: &Buttons, on: &Callback<Msg>) -> Option<Tag> {
+    let (action, is_possible) = buttons.repair.as_ref()?;
+    let button = tag!(button, class: "repair", "aria-disabled": (!is_possible).then_some("true"));
+    Some(button.clicked(on_click(on, Msg::Repair)).text(capital(&action.label)))
 }
 
 /// The other buttons that reach into a system. Without any, there is no heading either.

@@ -11,3 +11,4 @@ pub mod own_input;
 pub mod params;
 pub mod presets;
 pub mod requests;
+mod typed;

@@ -1,10 +1,10 @@
 //! A reader's own input beside the picture: a field for one key or id, and the way to the box for many.
 
+use super::typed;
 use crate::session::Msg;
 use crate::shell::browser;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::words::truth;
-use lab_kit::steps::Steps;
 use web_sys::HtmlInputElement;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -19,82 +19,69 @@ pub struct ValueFieldProps {
     pub nth: usize,
     /// What the ids of these fields begin with.
     pub id: AttrValue,
-    /// Hears the request.
+    /// The branch of the run and the number of its inputs. A refusal is about one such moment.
+    pub run: (u64, usize),
+    /// Hears the requests.
     pub on: Callback<Msg>,
 }
 
 /// A field of the first step with its buttons. It begins with the example.
 #[component]
-pub fn ValueField(ValueFieldProps { lab, nth, id, on }: &ValueFieldProps) -> Html {
-    let (typed, field) = (use_typed(), Steps::of(lab).and_then(|steps| steps.fields.get(*nth)));
-    use_effect_with((typed.node.clone(), field.map(|it| it.example)), |(node, example)| {
-        if let Some((input, example)) = node.cast::<HtmlInputElement>().zip(*example) {
-            input.set_value(example);
-        }
+pub fn ValueField(ValueFieldProps { lab, nth, id, run, on }: &ValueFieldProps) -> Html {
+    let (node, refusal) = (use_node_ref(), use_state(|| None::<((u64, usize), String)>));
+    let field = &lab.0.play.fields[*nth];
+    use_effect_with((node.clone(), field.example), |(node, example)| {
+        node.cast::<HtmlInputElement>().inspect(|input| input.set_value(example));
     });
-    let form = field.map(|field| {
-        let (on, names) = (on.clone(), Vec::from_iter(field.buttons.iter().map(|it| it.0)));
-        let id = [id, "-field", &"-next".repeat(*nth)].concat();
-        typed.form(id, [field.label, field.example], &names, move |button, text| {
-            field.buttons[button].1(text).map(|action| on.emit(Msg::Use(action)))
-        })
-    });
-    tag!(div, class: "own-input").maybe(form).into()
-}
-
-/// A field, and why its text was refused.
-struct Typed {
-    node: NodeRef,
-    error: UseStateHandle<Option<String>>,
-}
-
-#[hook]
-fn use_typed() -> Typed {
-    Typed { node: use_node_ref(), error: use_state(|| None) }
-}
-
-impl Typed {
-    /// `submit` hears the index of the pressed button, and the text.
-    fn form(
-        self,
-        id: String,
-        [label, example]: [&'static str; 2],
-        buttons: &[&'static str],
-        submit: impl Fn(usize, &str) -> Result<(), String> + 'static,
-    ) -> Tag {
-        let Typed { node, error } = self;
-        let input = tag!(input, "type": "text", id: id.clone(), placeholder: example,
-            autocomplete: "off", autocapitalize: "off", spellcheck: "false",
-            "aria-invalid": truth(error.is_some()),
-            autocorrect: "off")
-        .node_ref(node.clone());
-        let why = tag!(small, class: "error", role: "alert", hidden: error.is_none())
-            .text((*error).clone());
-        let press = Callback::from(move |button| {
-            let text = node.cast::<HtmlInputElement>().map(|it| it.value()).unwrap_or_default();
-            error.set(submit(button, text.trim()).err());
-        });
-        let button = |(nth, name): (usize, &&'static str)| match nth {
-            0 => tag!(button, "type": "submit").text(*name),
-            _ => tag!(button, "type": "button").clicked(press.reform(move |_| nth)).text(*name),
+    let id = [id, "-field", &"-next".repeat(*nth)].concat();
+    let why = refusal.as_ref().filter(|(when, _)| when == run).map(|(_, why)| why.clone());
+    let input = tag!(input, "type": "text", id: id.clone(), placeholder: field.example,
+        autocomplete: "off", autocapitalize: "off", spellcheck: "false", autocorrect: "off",
+        "aria-invalid": truth(why.is_some()))
+    .node_ref(node.clone());
+    let (on, run, is_first) = (on.clone(), *run, *nth == 0);
+    let hear = Callback::from(move |what: Use| {
+        let Some(input) = node.cast::<HtmlInputElement>() else { return };
+        let text = typed::read(&input.value(), field.typed);
+        let actions = match what {
+            Use::Edit => {
+                is_first.then(|| on.emit(Msg::Typed(text)));
+                Ok(Vec::new())
+            }
+            Use::Button(button) => field.press(button, &text),
+            // The next value replaces this one.
+            Use::Enter => field.enter(&text).inspect(|_| input.select()),
         };
-        let buttons = Vec::from_iter(buttons.iter().enumerate().map(button));
-        tag!(form)
-            .on_submit(move |event| {
-                event.prevent_default();
-                press.emit(0);
-            })
-            .child(tag!(label, "for": id).text(label))
-            .child(input)
-            .children(buttons)
-            .child(why)
-    }
+        refusal.set(actions.clone().err().map(|why| (run, why)));
+        actions.into_iter().flatten().for_each(|action| on.emit(Msg::Use(action)));
+    });
+    let button = |(nth, (name, _)): (usize, &(&'static str, _))| {
+        tag!(button, "type": "button").clicked(hear.reform(move |_| Use::Button(nth))).text(*name)
+    };
+    let enter = hear.clone();
+    let form = tag!(form)
+        .on_submit(move |event| {
+            event.prevent_default();
+            enter.emit(Use::Enter);
+        })
+        .child(tag!(label, "for": id).text(field.label))
+        .child(input.typed(hear.reform(|_| Use::Edit)))
+        .children(field.buttons.iter().enumerate().map(button))
+        .child(tag!(small, class: "error", role: "alert", hidden: why.is_none()).text(why));
+    tag!(div, class: "own-input").child(form).into()
+}
+
+/// What a user does with a field.
+enum Use {
+    Edit,
+    Enter,
+    Button(usize),
 }
 
 /// The button that opens the paste box, where the lab takes data.
 pub fn paste_button(lab: LabRef) -> Option<Tag> {
     let button = || tag!(button, class: "plain paste").on_click(|_| open_paste_box());
-    lab.intake.map(|_| button().text("Paste your own data ↓"))
+    lab.input.intake.map(|_| button().text("Paste your own data ↓"))
 }
 
 fn open_paste_box() {

@@ -4,7 +4,7 @@ use crate::session::Msg;
 use crate::ui::hear;
 use crate::ui::lab_ref::LabRef;
 use js_sys::{Function, Reflect};
-use lab_kit::steps::Second;
+use lab_kit::Entry;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use widgets::tag;
@@ -33,34 +33,25 @@ fn Presets(props: &PresetsProps) -> Html {
     // An option that was chosen by hand ignores its attribute, so it is replaced when that changes.
     let option = |nth: usize| {
         let is_chosen = chosen == Some(nth);
-        let is_off = props.is_searched
-            && Second::chosen(lab, &lab.recipe(&lab.presets[nth]).params).is_some();
+        let is_off = props.is_searched && lab.is_by_hand(&lab.recipe(&lab.presets[nth]).params);
         tag!(option, selected: is_chosen, disabled: is_off)
             .key(2 * nth + usize::from(is_chosen))
             .text(lab.presets[nth].label)
     };
-    let place = |key: &&str| lab.presets.iter().position(|preset| preset.key == *key);
-    let group = |(title, keys): &(&'static str, &[&str])| {
-        tag!(optgroup, label: *title)
-            .key(*title)
-            .children(keys.iter().filter_map(place).map(option))
-    };
-    let mut order: Vec<usize> =
-        lab.preset_groups.iter().flat_map(|group| group.1).filter_map(place).collect();
-    let listed: Vec<_> = match lab.preset_groups {
-        [] => {
-            order.extend(0..lab.presets.len());
-            order.iter().copied().map(option).collect()
-        }
-        groups if *is_whole => groups.iter().map(group).collect(),
-        [(_, first), ..] => {
-            order.retain(|nth| {
-                first.contains(&lab.presets[*nth].key)
-                    || chosen == Some(*nth)
-                    || *nth == lab.play_preset()
-            });
-            order.iter().copied().map(option).collect()
-        }
+    let mut order = listed_order(lab);
+    let group = |nth: &usize| lab.presets[*nth].group;
+    let first = group(&order[0]);
+    let listed: Vec<_> = if *is_whole {
+        let groups = order.chunk_by(|one, other| group(one) == group(other));
+        let titled = |presets: &[usize]| {
+            let title = group(&presets[0]);
+            tag!(optgroup, label: title).key(title).children(presets.iter().copied().map(option))
+        };
+        groups.map(titled).collect()
+    } else {
+        order
+            .retain(|nth| group(nth) == first || chosen == Some(*nth) || *nth == lab.play_preset());
+        order.iter().copied().map(option).collect()
     };
     let more = (order.len() < lab.presets.len()).then(|| tag!(option).key("more").text("More…"));
     // Keyed by the list's length, because “More…” has been chosen by hand meanwhile.
@@ -77,6 +68,16 @@ fn Presets(props: &PresetsProps) -> Html {
         .children(more)
         .children(own);
     tag!(label, class: "presets").child(tag!(span).text("Preset")).child(list).into()
+}
+
+/// The indexes of the presets, group by group. The first preset is that of an empty link, so it does not place its
+/// group. That of *Play* leads its group.
+fn listed_order(lab: &Entry) -> Vec<usize> {
+    let place = |nth: &usize| {
+        let group = lab.presets.iter().rposition(|other| other.group == lab.presets[*nth].group);
+        (group.unwrap_or(0) as u64, u64::from(*nth != lab.play_preset()))
+    };
+    kernel::order::sorted((0..lab.presets.len()).collect(), place)
 }
 
 /// Opens the list again. In Safari, which cannot, the user does.

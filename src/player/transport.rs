@@ -26,8 +26,8 @@ pub struct Transport<'a> {
     pub at: Time,
     /// The number of the step, where there is one run.
     pub step: Option<u64>,
-    /// Name and title of the button that breaks the system, where there is one.
-    pub injected_fault: Option<(&'static str, &'static str)>,
+    /// The name of the button that breaks the system, where there is one.
+    pub injected_fault: Option<&'static str>,
     /// Hears what is asked.
     pub on: &'a Callback<Msg>,
 }
@@ -58,9 +58,8 @@ pub fn transport(props: &Transport<'_>, ruler: Html) -> Html {
         (false, true) if !is_at_rest => ("Pause", Msg::Toggle, icons::pause()),
         (false, _) => ("Play", Msg::Toggle, icons::play()),
     };
-    let injected_fault = injected_fault.map(|(name, title)| {
-        tag!(button, class: "go", title: title).clicked(on_click(on, Msg::Break)).text(name)
-    });
+    let injected_fault = injected_fault
+        .map(|name| tag!(button, class: "go").clicked(on_click(on, Msg::Break)).text(name));
     let position = tag!(div, class: "position")
         .child(
             tag!(output, class: "clock", "aria-live": "off", "aria-label": "Time")

@@ -2,15 +2,12 @@
 
 use super::Session;
 use kernel::Run;
-use lab_kit::steps::Second;
 
 /// A run that is off the stage, with its playhead and its ghosts.
 pub struct SetAside {
     run: Run,
     home: usize,
     is_home: bool,
-    /// Whether it is a run of the lab's second model.
-    pub is_second_model: bool,
 }
 
 impl Session {
@@ -24,9 +21,18 @@ impl Session {
         self.is_home && self.home == self.entry.play_preset() && self.run.recipe().data.is_none()
     }
 
-    /// Whether the run is one of the lab's second model.
-    pub fn is_second_model(&self) -> bool {
-        Second::chosen(self.entry, &self.run.recipe().params).is_some()
+    /// Whether the run is one that only *Play* can show, because it has no workload of its own.
+    pub fn needs_stand_in(&self) -> bool {
+        self.entry.is_by_hand(&self.run.recipe().params)
+    }
+
+    /// Starts the same system under its own workload, paused.
+    pub fn start_stand_in(&mut self) {
+        let mut recipe = self.run.recipe().clone();
+        self.entry.leave_by_hand(&mut recipe);
+        self.restart(recipe);
+        self.choose_pace();
+        self.pause();
     }
 
     /// Takes the run off the stage, and leaves its start there.
@@ -36,16 +42,11 @@ impl Session {
         let start = self.run_again().ok()?;
         self.branch += 1;
         let run = std::mem::replace(&mut self.run, start);
-        Some(SetAside {
-            run,
-            home: self.home,
-            is_home: self.is_home,
-            is_second_model: self.is_second_model(),
-        })
+        Some(SetAside { run, home: self.home, is_home: self.is_home })
     }
 
     /// Puts that run on the stage again, paused where it was.
-    pub fn bring_back(&mut self, SetAside { run, home, is_home, .. }: SetAside) {
+    pub fn bring_back(&mut self, SetAside { run, home, is_home }: SetAside) {
         self.pause();
         self.notices.clear();
         self.put(run);

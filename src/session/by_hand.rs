@@ -1,9 +1,8 @@
-//! Runs that wait for the user: their ordinary actions, today's time, and *Break it*.
+//! Runs that wait for the user: their ordinary actions, and today's time.
 
-use super::{Autoplay, Session};
+use super::Session;
 use kernel::machine::ActionOffer;
-use kernel::{Recipe, Run, Time, UserAction};
-use lab_kit::steps::Steps;
+use kernel::{Recipe, Run, Time};
 
 /// An ordinary action takes at most so many steps.
 const STEPS: u64 = 64;
@@ -24,7 +23,7 @@ impl Session {
     pub(super) fn starts_idle(&self, run: &Run) -> bool {
         let start = || self.entry.machine(run.recipe(), self.data.as_ref());
         match run.playhead().step {
-            _ if self.entry.usage.buttons.is_empty() && Steps::of(self.entry).is_none() => false,
+            _ if self.entry.steps().is_none() => false,
             0 => self.entry.waits_for_user(run.machine()),
             _ => start().is_ok_and(|start| self.entry.waits_for_user(&*start)),
         }
@@ -63,69 +62,9 @@ impl Session {
         offers
     }
 
-    /// Does an ordinary action. By hand, the run first skips to where that is possible, and then shows the result.
-    pub(super) fn use_system(&mut self, action: String) {
-        let (is_by_hand, was_waiting) = (self.is_by_hand(), self.is_waiting());
-        let is_offered = |run: &Run| run.machine().resolve(&action).is_ok();
-        if is_by_hand {
-            self.run_on(is_offered);
-            self.catch_up();
-        }
-        let keeps_note = is_by_hand && (self.is_home || self.keeps_note);
-        self.take(UserAction::Say(action.into()));
-        if keeps_note {
-            (self.keeps_note, self.done) = (true, None);
-        }
-        if was_waiting {
-            self.show_result();
-        }
-    }
-
-    /// Breaks a waiting run. One that has used up what the injected fault needs begins again, and stays as a ghost.
-    pub(super) fn break_by_hand(&mut self) -> bool {
-        let (entry, here) = (self.entry, self.run.playhead());
-        let is_possible = |step| {
-            let Ok(mut copy) = self.run_again() else { return false };
-            copy.advance(Time::END, step);
-            entry.break_by_hand(&mut copy).is_ok()
-        };
-        let Some(step) = [here.step, 0].into_iter().find(|step| is_possible(*step)) else {
-            return false;
-        };
-        if step < here.step {
-            self.sought(|run| run.seek(step));
-            self.branch += 1;
-        }
-        self.settle();
-        self.catch_up();
-        let is_done = entry.break_by_hand(&mut self.run).is_ok();
-        (self.is_home, self.keeps_note) = (false, false);
-        self.done = Some(["You chose to ", entry.first_try.0, "."].concat());
-        self.show_result();
-        is_done
-    }
-
-    /// Plays on. Where nothing may move by itself, the result stands there at once.
-    fn show_result(&mut self) {
-        self.is_playing = self.autoplay != Autoplay::Never;
-        if !self.is_playing {
-            self.run_on(|_| false);
-        }
-    }
-
-    /// Takes steps until the run is so, or rests.
-    pub(super) fn run_on(&mut self, is_there: impl Fn(&Run) -> bool) {
-        for _ in 0..STEPS {
-            if is_there(&self.run) || self.is_at_rest() {
-                return;
-            }
-            self.run.step();
-        }
-    }
-
     /// The index of the parameter for today's time.
     fn today_param(&self) -> Option<usize> {
-        self.entry.params.iter().position(|param| param.key == self.entry.usage.today)
+        self.entry.params.iter().position(|param| param.key == self.entry.play.today)
     }
 
     /// Sets that parameter by the clock.

@@ -39,6 +39,10 @@ pub enum Msg {
     Reseed(u64),
     /// Starts the preset again that was chosen last.
     Reset,
+    /// Starts a run with the same parameters, and without the user's actions.
+    StartAgain,
+    /// Notes the text of the first field.
+    Typed(String),
     /// Does an action, in the lab's text form.
     Act(String),
     /// Does an ordinary action, in the same form. A run that waits for the user then plays on.
@@ -47,8 +51,10 @@ pub enum Msg {
     UserAction(UserAction),
     /// Does something with a scheduled event, by its sequence number.
     Event(u64, Handling),
-    /// Does what the lab has for its first injected fault.
+    /// Injects the lab's fault.
     Break,
+    /// Repairs what is broken.
+    Repair,
     /// Makes a ghost the present branch.
     Revive(usize),
     /// Forgets a ghost.
@@ -82,7 +88,7 @@ impl Msg {
     /// The message for a text from a lab's view: `key=value` of a parameter or of its document, or else an action.
     pub fn of_view(entry: &Entry, text: String) -> Msg {
         let turn = text.split_once('=').and_then(|(key, value)| {
-            if let Some(key) = entry.document.filter(|own| *own == key) {
+            if let Some(key) = entry.input.document.filter(|own| *own == key) {
                 return Some(Msg::Write(Document { key, packed: value.to_owned() }.register()));
             }
             let nth = entry.params.iter().position(|param| param.key == key)?;

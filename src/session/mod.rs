@@ -6,12 +6,14 @@
 mod aside;
 mod by_hand;
 mod caption;
+mod fault;
 mod message;
 mod notice;
 mod opening;
 mod pace;
 mod reading;
 mod restart;
+mod rewrite;
 mod scripted;
 mod seek;
 mod steps;
@@ -69,8 +71,14 @@ pub struct Session {
     is_home: bool,
     /// What the user did last, for the caption.
     done: Option<String>,
-    /// Whether the user has only done ordinary actions since the preset began, so that its note still applies.
-    keeps_note: bool,
+    /// Why the latest press was not possible.
+    refusal: Option<String>,
+    /// What the user has typed into the first field, and has not sent yet.
+    typed: Option<String>,
+    /// The branch of the latest press, and the step after which it was made.
+    pressed: Option<(u64, u64)>,
+    /// The user's actions as they were made, while the run has only been rewritten since.
+    original: Option<rewrite::Original>,
     /// Whether nothing happens at the start of the run until a user acts.
     starts_idle: bool,
     /// The milliseconds since 1970.
@@ -98,6 +106,8 @@ pub struct Session {
     walk: Option<Walk>,
     /// The machine at the end of a walk to an outcome.
     coming: Option<Box<dyn Machine>>,
+    /// The link to that outcome.
+    coming_link: Option<String>,
     /// The branch and the last step of the link that a lab's own column has shown.
     shown: (u64, u64),
     /// The branch in which a preset's actions were scheduled again, and their steps.
@@ -128,7 +138,10 @@ impl Session {
             home: 0,
             is_home: true,
             done: None,
-            keeps_note: false,
+            refusal: None,
+            typed: None,
+            pressed: None,
+            original: None,
             clock: None,
             autoplay: Autoplay::Starts,
             is_playing: true,
@@ -146,6 +159,7 @@ impl Session {
             watched: None,
             walk: None,
             coming: None,
+            coming_link: None,
             shown: (0, 0),
             rescheduled: (0, Vec::new()),
             played_branch: None,
@@ -187,7 +201,7 @@ impl Session {
 
     /// Whether the run is made with a file that the user has loaded. No link and no worker has that file.
     pub fn has_loaded_data(&self) -> bool {
-        self.run.recipe().data.is_some() && self.entry.document.is_none()
+        self.run.recipe().data.is_some() && self.entry.input.document.is_none()
     }
 
     /// Whether time goes on by itself.
@@ -209,7 +223,8 @@ impl Session {
     /// can be turned back, and an action leaves a ghost. But a run of the user's own would be gone.
     pub fn is_left_by(&self, msg: &Msg) -> bool {
         match msg {
-            Msg::Preset(_) | Msg::Reset => !self.is_home,
+            Msg::Preset(_) | Msg::Reset | Msg::StartAgain => !self.is_home,
+            Msg::Break => self.fault().is_some_and(|(_, restarts)| restarts),
             Msg::Follow(_) | Msg::Watch(_) => true,
             _ => false,
         }
@@ -218,6 +233,17 @@ impl Session {
     /// Whether the next frame has something to do.
     pub fn is_active(&self) -> bool {
         self.is_playing || self.ahead.is_some() || self.journey.is_some()
+    }
+
+    /// Whether the picture changes by itself.
+    pub fn is_moving(&self) -> bool {
+        self.is_active() && (self.is_walking() || !self.is_waiting())
+    }
+
+    /// The link to what is seen. On the way to an outcome, it leads to that outcome.
+    pub fn link(&self) -> String {
+        let coming = self.coming_link.clone().filter(|_| self.is_playing && self.is_walking());
+        coming.unwrap_or_else(|| kernel::link::write(self.entry.params, &self.run))
     }
 
     /// The speed, as an index among [`SPEEDS`], or [`BY_EVENTS`].
@@ -233,6 +259,7 @@ impl Session {
     /// Does what a person asks.
     pub fn apply(&mut self, msg: Msg) {
         self.alone_ms = 0.0;
+        self.refusal = None;
         match msg {
             Msg::Toggle if !self.is_active() && self.is_before_shown_end() => {
                 let (first, last) = (self.run.playhead().step, self.shown_end());
@@ -262,11 +289,13 @@ impl Session {
             Msg::Reset => self.preset(self.home),
             Msg::Preset(index) => self.preset(index),
             Msg::Act(text) => self.take(UserAction::Say(text.into())),
-            Msg::Use(text) if self.steps().is_some() => self.request(text),
-            Msg::Use(text) => self.use_system(text),
+            Msg::StartAgain => self.start_again(),
+            Msg::Typed(text) => self.note_typed(text),
+            Msg::Use(text) => self.request(text),
+            Msg::Repair => self.repair(),
             Msg::UserAction(user_action) => self.take(user_action),
             Msg::Event(number, handling) => self.handle(number, handling),
-            Msg::Break => self.injected_fault(),
+            Msg::Break => self.break_it(),
             Msg::Revive(ghost) => {
                 self.branch += 1;
                 self.sought(|run| run.revive(ghost).map(|_| ()));
@@ -377,7 +406,7 @@ impl Session {
 
     /// Ends whatever plays or replays by itself: a user who acts stops it.
     fn settle(&mut self) {
-        (self.ahead, self.coming) = (None, None);
+        (self.ahead, self.coming, self.coming_link) = (None, None, None);
         (self.walk, self.beat, self.skipped) = (None, None, None);
         self.journey = None;
     }
@@ -395,7 +424,7 @@ impl Session {
         match self.run.take(user_action) {
             Ok(()) => {
                 self.tell_user_action(name);
-                (self.is_home, self.keeps_note) = (false, false);
+                (self.is_home, self.original) = (false, None);
                 self.branch += u64::from(self.run.ghosts().len() > ghosts);
             }
             Err(invalid_action) => self.notices.push(Notice::error(invalid_action)),
@@ -422,7 +451,8 @@ impl Session {
 
     fn tell_dropped(&mut self) {
         for dropped in self.run.take_dropped() {
-            self.notices.dropped(&dropped);
+            let name = self.name_of(&dropped.input);
+            self.notices.left_out(&name);
         }
     }
 }

@@ -1,11 +1,12 @@
 //! What a session has to say: short sentences in place, never in the way.
 
-use crate::ui::words::sentence;
-use kernel::{Dropped, UserAction};
+use crate::ui::words::{capital, sentence};
 use std::fmt::Display;
 
 /// More notices than this and the oldest goes.
 const MOST: usize = 4;
+/// So many actions that were left out are named.
+const NAMED_MOST: usize = 3;
 
 /// How much a notice matters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,16 +46,6 @@ impl Notice {
         let text = "the version of this site that made the link is still here and shows the run";
         Notice { way: Some(address), ..Notice::note(text) }
     }
-
-    /// A recorded input was left out of a changed run.
-    fn dropped(dropped: &Dropped) -> Notice {
-        let step = dropped.input.step;
-        let what = match &dropped.input.user_action {
-            UserAction::Say(action) => format!("“{action}” at step {step}"),
-            _ => format!("what was done at step {step}"),
-        };
-        Notice::note(format!("{what} was left out of the changed run: {}", dropped.why))
-    }
 }
 
 /// The notices that are shown, oldest first.
@@ -62,8 +53,8 @@ impl Notice {
 pub(super) struct Notices {
     shown: Vec<Notice>,
     next: u64,
-    /// The notice of the first recorded input that was left out of this run, and how many more were.
-    dropped: Option<(Notice, u32)>,
+    /// The actions that were left out of this run, each as its button said, and the number of their notice.
+    left_out: (Vec<String>, u64),
 }
 
 impl Notices {
@@ -77,24 +68,30 @@ impl Notices {
         self.shown.push(Notice { number: self.next, ..notice });
     }
 
-    /// Says that a recorded input was left out. One notice names the first, and counts the others.
-    pub fn dropped(&mut self, dropped: &Dropped) {
-        let (first, more) = match self.dropped.take() {
-            Some((first, more)) => (first, more + 1),
-            None => (Notice::dropped(dropped), 0),
+    /// Says that an action was left out of a changed run. One notice names the first of them, and counts the others.
+    pub fn left_out(&mut self, name: &str) {
+        self.remove(self.left_out.1);
+        let names = &mut self.left_out.0;
+        names.push(["“", &capital(name), "”"].concat());
+        let named = names[..names.len().min(NAMED_MOST)].join(", ");
+        let text = match names.len() {
+            1 => {
+                format!("{named} is not possible after this change, so the run goes on without it")
+            }
+            ..=NAMED_MOST => format!("Not possible after this change, and left out: {named}"),
+            count => format!(
+                "Not possible after this change, and left out: {named} and {} more",
+                count - NAMED_MOST
+            ),
         };
-        self.shown.retain(|other| !other.text.starts_with(&first.text));
-        self.push(match more {
-            0 => first.clone(),
-            _ => Notice::note(format!("{} Later user actions left out: {more}", first.text)),
-        });
-        self.dropped = Some((first, more));
+        self.push(Notice::note(text + ". Undo the change to get your run back"));
+        self.left_out.1 = self.next;
     }
 
     /// Takes all notices away: they were about another run.
     pub fn clear(&mut self) {
         self.shown.clear();
-        self.dropped = None;
+        self.left_out.0.clear();
     }
 
     /// Takes a notice away.

@@ -131,7 +131,7 @@ impl Session {
         // What a user has done by hand still belongs to the preset in which it was done.
         let used = preset(&Recipe { inputs: Vec::new(), ..recipe }).filter(|_| self.starts_idle);
         self.run = run;
-        (self.is_home, self.keeps_note) = (home.is_some(), false);
+        (self.is_home, self.original, self.refusal) = (home.is_some(), None, None);
         self.home = home.or(used).unwrap_or(self.home);
         self.done = None;
         self.branch += 1;

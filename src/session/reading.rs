@@ -4,7 +4,7 @@ use super::{Caption, Notice, Session};
 use kernel::machine::{ActionOffer, EventOffer};
 use kernel::{Figure, Kind, Line, Playhead, Verdict};
 use lab_kit::intake::Fixed;
-use lab_kit::steps::Outcome;
+use lab_kit::play::Outcome;
 use std::rc::Rc;
 
 /// Lines of the log that are shown.
@@ -28,10 +28,14 @@ pub struct Reading {
     pub actions: Rc<[ActionOffer]>,
     /// The action of each ordinary button, where one is possible.
     pub ordinary: Vec<Option<ActionOffer>>,
+    /// The action that repairs what is broken, in a run with the three steps.
+    pub repair: Option<ActionOffer>,
     /// What stands above the picture.
     pub caption: Caption,
     /// What has become of the user's latest request, in a run with the three steps.
     pub outcome: Option<Outcome>,
+    /// The properties that this request has violated, once it has its result.
+    pub violated: Vec<String>,
     /// Numbers read off the state.
     pub figures: Rc<[Figure]>,
     /// The picture in words.
@@ -109,16 +113,28 @@ impl Reading {
             lines: run.log(LINES).into(),
             events: offers.events.into(),
             ordinary: session.ordinary_actions(),
-            actions: offers.actions.into(),
+            actions: match session.steps() {
+                Some(_) => session.entry.menu(machine).into(),
+                None => offers.actions.into(),
+            },
             caption: session.caption(outcome.as_ref()),
+            violated: match outcome.as_ref().is_some_and(|outcome| outcome.is_final) {
+                true => {
+                    session.violated().into_iter().map(|law| machine.reword(law.into())).collect()
+                }
+                false => Vec::new(),
+            },
             outcome,
+            repair: session.repair_offer(),
             figures: machine.figures().into(),
             summary: session.entry.summary(machine),
             params: run.recipe().params.as_slice().into(),
             seed: run.recipe().seed,
             preset: session.is_home.then_some(session.home),
             data: data.map(|data| (data.name.clone(), data.summary.clone())),
-            fixed: data.zip(session.entry.intake).map_or(vec![], |(data, of)| (of.fixes)(data)),
+            fixed: data
+                .zip(session.entry.input.intake)
+                .map_or(vec![], |(data, of)| (of.fixes)(data)),
             awaited: session.parked.as_ref().map(|parked| parked.digest),
             notices: session.notices.shown().into(),
         }

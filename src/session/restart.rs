@@ -1,4 +1,4 @@
-//! A run starts again: with a preset, another text, loaded data, or a changed recipe.
+//! A run starts again: with a preset, without the user's actions, with another text, or with loaded data.
 
 use super::{Autoplay, Notice, Session};
 use kernel::{Recipe, Run};
@@ -20,6 +20,19 @@ impl Session {
             self.is_home = true;
             self.is_playing = self.autoplay != Autoplay::Never;
             self.choose_pace();
+        }
+    }
+
+    /// Starts a run with the same parameters, and without the user's actions.
+    pub(super) fn start_again(&mut self) {
+        let mut recipe = Recipe { inputs: Vec::new(), ..self.run.recipe().clone() };
+        let undated = self.undated(recipe.clone());
+        if recipe != undated {
+            self.date(&mut recipe);
+        }
+        if self.restart(recipe) {
+            self.is_home = undated == self.entry.recipe(&self.entry.presets[self.home]);
+            self.pause();
         }
     }
 
@@ -55,20 +68,6 @@ impl Session {
         self.rewrite(|recipe| entry.set_data(recipe, digest));
     }
 
-    /// Starts again under a changed recipe. User actions are kept where they are still possible.
-    pub(super) fn rewrite(&mut self, change: impl FnOnce(&mut Recipe)) {
-        let mut recipe = self.run.recipe().clone();
-        change(&mut recipe);
-        if recipe == *self.run.recipe() {
-            return;
-        }
-        match self.run.portable_inputs() {
-            Ok(inputs) => recipe.inputs = inputs,
-            Err(drift) => return self.notices.push(Notice::error(drift)),
-        }
-        self.restart(recipe);
-    }
-
     /// Starts a recipe; where it makes no machine the present run stays, and false is the answer.
     pub(super) fn restart(&mut self, recipe: Recipe) -> bool {
         match self.entry.machine(&recipe, self.data.as_ref()) {
@@ -78,7 +77,7 @@ impl Session {
                 self.settle();
                 self.notices.clear();
                 self.done = None;
-                (self.is_home, self.keeps_note) = (false, false);
+                (self.is_home, self.original) = (false, None);
                 self.branch += 1;
                 true
             }

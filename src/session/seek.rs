@@ -3,9 +3,6 @@
 use super::{Notice, Session};
 use kernel::{Drift, Run, Time};
 
-/// A line of the log is looked for within so many steps.
-const STEPS_TO_LINE: u64 = 256;
-
 impl Session {
     /// Goes to a step that has been played, or that the run's recorded inputs lead to.
     pub(super) fn seek_step(&mut self, step: u64) {
@@ -14,19 +11,6 @@ impl Session {
         let ahead = step.min(recorded).saturating_sub(self.run.playhead().step);
         if ahead > 0 {
             self.run.advance(Time::END, ahead);
-        }
-    }
-
-    /// Goes on to the first step that writes these words to the log. If that has passed, or does not come soon, the
-    /// playhead stays.
-    pub(super) fn skip_to_line(&mut self, words: &str) {
-        let Ok(mut scout) = self.run_again() else { return };
-        while scout.playhead().step < STEPS_TO_LINE && scout.step() {
-            if lab_kit::guide::told(&scout).iter().any(|line| line.text.contains(words)) {
-                let steps = scout.playhead().step.saturating_sub(self.run.playhead().step);
-                (0..steps).for_each(|_| _ = self.run.step());
-                return;
-            }
         }
     }
 

@@ -2,19 +2,35 @@
 //! then shown.
 
 use super::{Autoplay, Msg, Session};
-use crate::ui::words::capital;
-use kernel::{Machine, Playhead, UserAction};
-use lab_kit::steps::{Fault, Field, Outcome, Steps};
+use kernel::{Machine, Playhead, Time, UserAction, Verdict, link};
+use lab_kit::play::{Outcome, Play, history};
 
 impl Session {
     /// The lab's steps, where only the user causes anything in this run.
-    pub fn steps(&self) -> Option<&'static Steps> {
-        Steps::of(self.entry).filter(|_| self.is_by_hand())
+    pub fn steps(&self) -> Option<&'static Play> {
+        self.entry.steps().filter(|_| self.is_by_hand())
     }
 
     /// What has become of the user's latest request.
     pub fn outcome(&self) -> Option<Outcome> {
-        (self.steps()?.outcome)(self.run.machine())
+        let refusal = self.refusal.as_deref().map(|why| Outcome::new(kernel::Tone::Wait, why));
+        refusal.or((self.steps()?.outcome)(self.run.machine()))
+    }
+
+    /// The properties that the latest press has violated.
+    pub(super) fn violated(&self) -> Vec<&'static str> {
+        let is_broken = |verdict: &Verdict| matches!(verdict, Verdict::Broken(_));
+        if self.refusal.is_some() || !self.run.verdicts().iter().any(is_broken) {
+            return Vec::new();
+        }
+        let known = self
+            .pressed
+            .filter(|(branch, step)| *branch == self.branch && *step < self.run.playhead().step);
+        let step =
+            known.map(|(_, step)| step).or_else(|| history::latest_press(self.entry, &self.run));
+        let mut laws = self.run.broken_since(step.unwrap_or(0));
+        laws.retain(|law| self.entry.concerns(self.run.machine(), law));
+        laws
     }
 
     /// Whether the first step's request takes several presses, and still lacks one.
@@ -49,76 +65,61 @@ impl Session {
         }
     }
 
-    /// The lab's fault, and whether the run has to start again for it.
-    fn fault(&self) -> Option<(Fault, bool)> {
-        let steps = self.steps()?;
-        let here = steps.fault_at(self.entry, self.present()).map(|fault| (fault, false));
-        here.or_else(|| Some((steps.fault_at(self.entry, self.run_again().ok()?.machine())?, true)))
-    }
-
-    /// What *Break it* will do.
-    pub fn fault_label(&self) -> String {
-        let injected_fault = || {
-            let machine = self.run.machine();
-            machine.describe(&machine.resolve(&self.entry.injected_fault(machine)?).ok()?).ok()
-        };
-        match self.fault() {
-            Some((fault, false)) => fault.label,
-            Some((fault, true)) => fault.label + ", in a new run",
-            None => capital(&injected_fault().unwrap_or_else(|| self.entry.first_try.0.to_owned())),
-        }
-    }
-
     /// Whether an action from the picture is a request that the first step could send now.
     pub fn is_request(&self, action: &str) -> bool {
-        let verb = |action: &str| action.split([' ', ':']).next().map(str::to_owned);
-        let is_of_field = |field: &Field| {
-            field
-                .buttons
-                .iter()
-                .any(|it| it.1(field.example).is_ok_and(|it| verb(&it) == verb(action)))
-        };
-        let is_of_button = || self.ordinary_actions().iter().flatten().any(|it| it.text == action);
-        self.entry.waits_for_user(self.present())
-            && self.steps().is_some_and(|it| it.fields.iter().any(is_of_field) || is_of_button())
+        self.steps().is_some()
+            && self.entry.waits_for_user(self.present())
+            && self.entry.is_request(action)
     }
 
-    /// Does an ordinary action, and shows its outcome.
+    /// Does an ordinary action. A run that waits for the user then shows its outcome.
     pub fn request(&mut self, action: String) {
+        self.typed = None;
+        match self.steps() {
+            Some(_) => self.press(action),
+            None if self.run.machine().resolve(&action).is_ok() => {
+                self.take(UserAction::Say(action.into()))
+            }
+            None => self.complain(self.why_not(&action)),
+        }
+    }
+
+    /// Does an action once the one before it has its outcome, or says why it is not possible.
+    pub(super) fn press(&mut self, action: String) {
         self.skip_to_outcome();
-        self.run_on(|run| run.machine().resolve(&action).is_ok());
-        self.catch_up();
-        let first = self.run.playhead();
-        self.take(UserAction::Say(action.into()));
+        let user_action = UserAction::Say(action.as_str().into());
+        let portable = history::Portable::of(&user_action, self.run.machine());
+        let Some((steps, _)) = portable.and_then(|it| it.soonest(self.run.machine())) else {
+            self.refusal = Some(self.why_not(&action));
+            return;
+        };
+        self.run.advance(Time::END, steps);
+        let first = self.begin_press();
+        self.take(user_action);
         self.show_outcome(first);
     }
 
-    /// Plays the lab's fault, and shows its outcome. A run that has to start again stays as a ghost.
-    pub(super) fn break_in_steps(&mut self) -> bool {
-        let Some((fault, restarts)) = self.fault() else { return false };
+    fn why_not(&self, action: &str) -> String {
+        let own = (self.entry.play.refusal)(self.run.machine(), action);
+        own.unwrap_or_else(|| "That is not possible at this moment.".to_owned())
+    }
+
+    /// Brings the run to where a press acts, and returns that place.
+    pub(super) fn begin_press(&mut self) -> Playhead {
         self.skip_to_outcome();
-        if restarts {
-            self.sought(|run| run.seek(0));
-        }
         self.settle();
         self.catch_up();
-        let first = self.run.playhead();
-        if let Err(why) = fault.take(&mut self.run) {
-            self.complain(why);
-        }
-        (self.is_home, self.keeps_note) = (false, false);
-        self.branch += u64::from(restarts);
-        self.show_outcome(first);
-        true
+        self.run.bookmark();
+        self.refusal = None;
+        self.run.playhead()
     }
 
     /// Does what a user asks in a free run. A press keeps the rest of a preset. Other actions and parameters also lead
-    /// to an outcome, unless the user is stepping through a request or nothing may move by itself.
+    /// to an outcome, unless the user is stepping through a request.
     pub fn apply_freely(&mut self, msg: Msg) {
-        let is_stepping = self.autoplay == Autoplay::Never && !self.is_second_model()
-            || !self.is_playing
-                && !self.is_at_rest()
-                && !self.outcome().is_some_and(|it| it.is_final);
+        let is_stepping = !self.is_playing
+            && !self.entry.waits_for_user(self.run.machine())
+            && !self.outcome().is_some_and(|it| it.is_final);
         let (is_action, restarts) =
             (matches!(msg, Msg::Act(_)), matches!(msg, Msg::Turn(..) | Msg::Reseed(_)));
         let is_press =
@@ -135,10 +136,11 @@ impl Session {
         if let Some(last) =
             self.run.recipe().inputs.last().filter(|_| restarts && self.branch != branch)
         {
-            let step = last.step;
-            self.seek_step(step - 1);
+            let (last, press) = (last.step, self.pressed.map_or(last.step - 1, |(_, step)| step));
+            self.seek_step(press);
+            self.run.bookmark();
             first = self.run.playhead();
-            self.run.step();
+            self.seek_step(last);
         } else if !is_action || is_stepping {
             return;
         }
@@ -159,26 +161,36 @@ impl Session {
         }
     }
 
+    /// Whether the latest press was not possible.
+    pub fn is_refused(&self) -> bool {
+        self.refusal.is_some()
+    }
+
     /// Why the latest action was not done.
     pub fn refusal(&self) -> Option<String> {
-        self.notices.shown().last().map(|notice| notice.text.clone())
+        self.refusal
+            .clone()
+            .or_else(|| self.notices.shown().last().map(|notice| notice.text.clone()))
     }
 
     /// Plays on to the outcome, and shows the way there. Where nothing may move by itself, it stands there at once.
-    fn show_outcome(&mut self, first: Playhead) {
+    pub(super) fn show_outcome(&mut self, first: Playhead) {
         let Some(steps) = self.steps().filter(|_| self.run.playhead().step > first.step) else {
             return;
         };
         steps.finish(self.entry, &mut self.run);
+        self.pressed = Some((self.branch, first.step));
         self.pause();
         if self.autoplay != Autoplay::Never {
             // The press itself is seen at once.
             let (last, coming) = (self.run.playhead(), self.run.machine().fork());
+            let link = link::write(self.entry.params, &self.run);
             self.sought(|run| run.seek(first.step + 1));
             let first = self.run.playhead();
             self.sought(|run| run.seek_playhead(last));
             self.replay(&steps.directions(first, &self.run));
-            (self.coming, self.is_by_events) = (Some(coming), !self.has_own_speed);
+            (self.coming, self.coming_link) = (Some(coming), Some(link));
+            self.is_by_events = !self.has_own_speed;
         }
     }
 }

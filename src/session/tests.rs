@@ -1,8 +1,7 @@
 //! What a session promises, held for every lab in the list.
 
 use super::*;
-use kernel::Time;
-use kernel::link;
+use kernel::{Time, link};
 use lab_kit::document;
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -279,7 +278,7 @@ fn every_run_ends_or_pauses_within_two_minutes() {
 
 /// Tests each lab whose system is a text, with a function that makes the message for a new text.
 fn each_lab_with_a_text(test: impl Fn(Session, &dyn Fn(&str) -> Msg)) {
-    let labs: Vec<_> = labs::entries().filter_map(|it| Some((it, it.document?))).collect();
+    let labs: Vec<_> = labs::entries().filter_map(|it| Some((it, it.input.document?))).collect();
     assert!(!labs.is_empty());
     for (entry, key) in labs {
         let write = |text: &str| Msg::of_view(entry, [key, "=", &document::pack(text)].concat());
@@ -313,7 +312,7 @@ fn a_text_that_does_not_build_is_refused_with_its_reason_and_the_run_stays() {
         play(&mut session, 1);
         let before = link_of(&session);
         // A script with a syntax error builds, and fails in its first step.
-        let (text, reason) = match session.entry().document {
+        let (text, reason) = match session.entry().input.document {
             Some("script") => (" ".repeat(17_000), "16 kib"),
             _ => ("format = 1\n[[".to_owned(), "line 2"),
         };
@@ -410,7 +409,7 @@ fn breaking_a_used_up_shop_begins_again_and_leaves_a_ghost() {
 fn break_it_skips_ahead_to_its_moment_but_never_back() {
     let broken_after = |steps| {
         let mut session = Session::new(labs::find("three-phase-commit").unwrap()).unwrap();
-        let steps_of_lab = lab_kit::steps::Steps::of(session.entry).unwrap();
+        let steps_of_lab = session.entry.steps().unwrap();
         session.apply(Msg::Preset(steps_of_lab.script_in(session.entry).unwrap()));
         session.run.advance(Time::END, steps);
         session.apply(Msg::Break);
@@ -431,7 +430,7 @@ fn shown_ms(session: &mut Session) -> f64 {
 #[test]
 fn each_request_and_each_fault_is_shown_within_five_seconds() {
     for entry in labs::entries() {
-        let Some(steps) = lab_kit::steps::Steps::of(entry) else { continue };
+        let Some(steps) = entry.steps() else { continue };
         let mut session = Session::new(entry).expect("it opens").with_pacing(Pacing::Presets);
         session.open_play();
         let buttons = session.reading().ordinary.into_iter().flatten().map(|it| it.text);

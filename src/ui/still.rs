@@ -34,7 +34,7 @@ pub enum Part {
     Marks(Ruler, Rc<[Mark]>),
     /// The named recipes, and which of them the recipe is.
     Presets(LabRef, Option<usize>),
-    /// The same without those of a second model, which is neither searched nor measured.
+    /// The same without those by hand, which are neither searched nor measured.
     SearchedPresets(LabRef, Option<usize>),
     /// What this run is, or what the guide says of it; and whether the page is a frame.
     Guide(LabRef, Rc<guide::Shown>, bool),

@@ -189,7 +189,7 @@ fn play(order: &Order, bounds: Bounds, ticked: &[usize]) {
         ticks::broken_in_runs(
             entry,
             order,
-            entry.small.filter(|_| bounds.system == System::Small),
+            entry.check.small.filter(|_| bounds.system == System::Small),
             ticked,
             None,
         )

@@ -54,7 +54,7 @@ pub struct DataFile {
 impl DataFile {
     /// Reads the file. A link's own text decides among its columns.
     pub fn open(entry: &Entry, path: &Path, link: Option<&str>) -> anyhow::Result<DataFile> {
-        let Some(intake) = entry.intake else {
+        let Some(intake) = entry.input.intake else {
             return Err(bad_input(format!(
                 "the lab {} reads no data of your own",
                 entry.card.slug

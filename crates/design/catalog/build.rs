@@ -24,9 +24,7 @@ struct Problem {
     number: usize,
     rank: usize,
     listed: String,
-    title: String,
     challenge: String,
-    answer: String,
     key: String,
     format_1: String,
     test: String,
@@ -62,9 +60,7 @@ fn generate() -> Result<()> {
     let rule = format!("($tests:ident) => {{ {tests} }};");
     write("tests", &format!("#[macro_export] macro_rules! for_each_problem {{ {rule} }}"))?;
     problems.sort_by_key(|problem| problem.rank);
-    table("titles", &problems, |problem| &problem.title)?;
-    table("challenges", &problems, |problem| &problem.challenge)?;
-    table("answers", &problems, |problem| &problem.answer)
+    table("challenges", &problems, |problem| &problem.challenge)
 }
 
 /// Those that are also challenges come first, in the same order.
@@ -182,14 +178,12 @@ fn problem(key: &str, file: &str) -> Result<(Example, Problem)> {
         text: design.to_owned(),
     };
     let rank = get(&root, "challenge.rank").map_or("challenge.number", |_| "challenge.rank");
-    let (challenge, answer) = challenge(key, &root)?;
+    let challenge = challenge(key, title, &root)?;
     let problem = Problem {
         number: example.number,
         rank: number(&root, rank)? as usize,
         listed: listed(&example, &root)?,
-        title: format!("({title:?}, &[]),\n"),
         challenge,
-        answer,
         key: key.to_owned(),
         format_1: format_1(key, shipped)?,
         test: format!("$tests!({}, {key:?});\n", key.replace('-', "_")),
@@ -197,25 +191,22 @@ fn problem(key: &str, file: &str) -> Result<(Example, Problem)> {
     Ok((example, problem))
 }
 
-/// The challenge, and the answer to its guess.
-fn challenge(key: &str, root: &DeValue<'_>) -> Result<(String, String)> {
+fn challenge(key: &str, title: &str, root: &DeValue<'_>) -> Result<String> {
     let words = |name| text(root, &format!("challenge.{name}"));
     let scene = format!("example={key}&seed=1");
-    let (mut guess, mut answer) = ("None".to_owned(), String::new());
+    let mut guess = "None".to_owned();
     if get(root, "challenge.guess").is_ok() {
-        let (ask, metric) = (words("guess.ask")?, words("guess.metric")?);
+        let (ask, metric, why) = (words("guess.ask")?, words("guess.metric")?, words("guess.why")?);
         let least = number(root, "challenge.guess.at-least")?;
         guess = format!(
-            "Some(Guess {{ ask: {ask:?}, scene: {scene:?}, yes: AtLeast({metric:?}, {least:?}) }})"
+            "Some(Guess {{ ask: {ask:?}, scene: {scene:?}, yes: AtLeast({metric:?}, {least:?}), why: {why:?} }})"
         );
-        answer = format!("({key:?}, {:?}),\n", words("guess.why")?);
     }
     let (ask, hint, why) = (words("ask")?, words("hint")?, words("why")?);
-    let challenge = format!(
-        "Challenge {{ key: {key:?}, ask: {ask:?}, task: Task::of_text({scene:?}, &[\"design=\"]), \
-         guess: {guess}, hint: {hint:?}, why: {why:?} }},\n"
-    );
-    Ok((challenge, answer))
+    Ok(format!(
+        "Challenge {{ key: {key:?}, title: {title:?}, ask: {ask:?}, task: Task::of_text({scene:?}, &[\"design=\"]), \
+         goal_texts: &[], guess: {guess}, hint: {hint:?}, why: {why:?} }},\n"
+    ))
 }
 
 fn listed(Example { key, variant, .. }: &Example, root: &DeValue<'_>) -> Result<String> {

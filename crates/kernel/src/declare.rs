@@ -80,13 +80,15 @@ macro_rules! choices {
     };
 }
 
-/// Parameters as a struct, as a list and as their reader. A field's comment is its parameter's help. `major` stands
-/// beside the picture, and `minor` under *More*. The key in links is the field's name, unless `as "key"` follows it.
+/// Parameters as a struct, as a list and as their reader. A field's comment is its parameter's help. Its
+/// [rank](crate::Rank) stands before its name. The key in links is that name, unless `as "key"` follows it. Default,
+/// range and label follow, and optionally the unit, [`labels`](crate::Param::labels) and [`zero`](crate::Param::zero).
 #[macro_export]
 macro_rules! params {
     ($(#[$meta:meta])* $vis:vis struct $name:ident {
         $($(#[doc = $help:literal])+ $rank:ident $field:ident $(as $key:literal)?: $type:ty =
-            $default:expr, $range:expr, $label:literal $(, $unit:literal)?;)+
+            $default:expr, $range:expr, $label:literal $(, $unit:literal)?
+            $(, labels: $labels:expr)? $(, zero: $zero:literal)?;)+
     }) => {
         $(#[$meta])*
         $vis struct $name { $($(#[doc = $help])+ pub $field: $type),+ }
@@ -107,7 +109,14 @@ macro_rules! params {
                 help: concat!($($help),+).trim_ascii(),
                 range: $range,
                 default: $default,
-                major: matches!(stringify!($rank).as_bytes(), b"major"),
+                rank: match stringify!($rank).as_bytes() {
+                    b"major" => $crate::Rank::Major,
+                    b"minor" => $crate::Rank::Minor,
+                    b"hidden" => $crate::Rank::Hidden,
+                    _ => panic!("a parameter is major, minor or hidden"),
+                },
+                labels: [$($labels as &[&str],)? $crate::Param::NONE.labels][0],
+                zero: concat!($($zero)?),
             }),+];
 
             /// As [`Self::read`], for values that come from outside.

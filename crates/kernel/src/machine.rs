@@ -73,6 +73,8 @@ pub trait Machine: Any {
     fn verdicts(&self, watch: &Watch) -> Vec<Verdict>;
     /// The latest facts in plain words, oldest first, at most `most`.
     fn recent(&self, most: usize) -> Vec<Line>;
+    /// A text of the model's in the user's words: see [`Model::reword`](crate::Model::reword).
+    fn reword(&self, text: String) -> String;
     /// Numbers read off the state.
     fn figures(&self) -> Vec<Figure>;
     /// The model's metrics.

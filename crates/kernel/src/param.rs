@@ -1,6 +1,7 @@
 //! Parameters: every scalar parameter, once. Slider, link, command line and test ranges come from
 //! this one list.
 
+use crate::decimal::thousands;
 use std::fmt;
 
 /// One parameter of a lab.
@@ -18,8 +19,23 @@ pub struct Param {
     pub range: Range,
     /// Its value unless it is turned.
     pub default: i64,
-    /// Whether it stands beside the stage or under *More*.
-    pub major: bool,
+    /// Where a page lists it.
+    pub rank: Rank,
+    /// What a page calls each value of a choice. Empty where the names in links are words already.
+    pub labels: &'static [&'static str],
+    /// The words that stand for label and value where 0 is no amount, such as “no timeout”.
+    pub zero: &'static str,
+}
+
+/// Where a page lists a parameter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rank {
+    /// Beside the picture.
+    Major,
+    /// Under *More*.
+    Minor,
+    /// Nowhere, because a preset or an editor sets it. Such parameters come last.
+    Hidden,
 }
 
 /// The values that a parameter takes.
@@ -47,6 +63,42 @@ impl Range {
 }
 
 impl Param {
+    /// A minor switch without words.
+    pub const NONE: Param = Param {
+        key: "",
+        label: "",
+        unit: "",
+        help: "",
+        range: Range::Switch,
+        default: 0,
+        rank: Rank::Minor,
+        labels: &[],
+        zero: "",
+    };
+
+    /// A value as a reader sees it.
+    pub fn in_words(&self, value: i64) -> String {
+        let label = usize::try_from(value).ok().and_then(|index| self.labels.get(index));
+        label.map_or_else(|| self.write(value), |label| (*label).to_owned())
+    }
+
+    /// The parameter with a value, as a reader sees them: “keys: 10,000”, “resend: never”, “no timeout”.
+    pub fn setting(&self, value: i64) -> String {
+        if value == 0 && !self.zero.is_empty() {
+            return self.zero.to_owned();
+        }
+        let text = match self.range {
+            Range::Linear(..) | Range::Log(..) => thousands(&value.to_string()),
+            Range::Choice(_) | Range::Switch => self.in_words(value),
+        };
+        // Only a unit of one whole word has a singular: “rows”, but not “ms” or “requests/s”.
+        let is_word =
+            |unit: &&str| unit.len() > 2 && unit.bytes().all(|it| it.is_ascii_lowercase());
+        let singular = self.unit.strip_suffix('s').filter(|unit| value == 1 && is_word(unit));
+        let unit = singular.unwrap_or(self.unit);
+        [self.label, ": ", &text, if unit.is_empty() { "" } else { " " }, unit].concat()
+    }
+
     /// The value in the form that a link carries.
     pub fn write(&self, value: i64) -> String {
         match self.range {

@@ -41,6 +41,8 @@ pub struct Run {
     at: Time,
     checkpoints: Vec<Checkpoint>,
     spacing: u64,
+    /// See [`Run::bookmark`].
+    bookmark: Option<Box<dyn Machine>>,
     watch: Watch,
     reach: Playhead,
     ghosts: Vec<Ghost>,
@@ -116,6 +118,7 @@ impl Run {
             at: Time::ZERO,
             checkpoints: vec![start],
             spacing,
+            bookmark: None,
             watch,
             reach: Playhead::default(),
             ghosts: Vec::new(),
@@ -262,6 +265,12 @@ impl Run {
         Ok(())
     }
 
+    /// Keeps a copy of the machine, so that going back as far as here costs no more in a long run than in a short one.
+    /// It replaces the bookmark before it.
+    pub fn bookmark(&mut self) {
+        self.bookmark = Some(self.machine.fork());
+    }
+
     /// Does something now. Where the run had been played further, that future becomes a ghost.
     ///
     /// # Errors
@@ -314,7 +323,7 @@ impl Run {
         let machines =
             self.checkpoints.iter_mut().map(|it| &mut it.machine).chain([&mut self.machine]);
         machines.zip(copies).for_each(|(machine, copy)| *machine = copy);
-        self.recipe.data = Some(data);
+        (self.recipe.data, self.bookmark) = (Some(data), None);
         true
     }
 
@@ -504,8 +513,10 @@ impl Run {
         let behind = (self.checkpoints.iter())
             .rposition(|c| c.machine.step() <= step && c.machine.now() <= until);
         let base = behind.map_or(0, |last| last.saturating_sub(1));
-        if !is_ahead || self.checkpoints[base].machine.step() > here.0 {
-            self.machine = self.checkpoints[base].machine.fork();
+        let base =
+            self.or_bookmark(base, |machine| machine.step() <= step && machine.now() <= until);
+        if !is_ahead || base.step() > here.0 {
+            self.machine = base.fork();
         }
         let end = self.recipe.stop.at.min(until);
         loop {
@@ -534,6 +545,18 @@ impl Run {
         }
     }
 
+    /// The machine of a checkpoint, or the bookmark if that is later and early enough.
+    fn or_bookmark(
+        &self,
+        checkpoint: usize,
+        is_early: impl Fn(&dyn Machine) -> bool,
+    ) -> &dyn Machine {
+        let machine = &*self.checkpoints[checkpoint].machine;
+        let bookmark =
+            self.bookmark.as_deref().filter(|it| it.step() > machine.step() && is_early(*it));
+        bookmark.unwrap_or(machine)
+    }
+
     /// Forgets everything after a playhead. Ghosts that left later now leave here: up to where a
     /// ghost leaves, its recorded inputs are those of the present branch.
     fn cut(&mut self, from: Playhead) {
@@ -542,6 +565,7 @@ impl Run {
         }
         self.watch.truncate(from.step);
         self.checkpoints.retain(|checkpoint| checkpoint.machine.step() <= from.step);
+        self.bookmark.take_if(|machine| machine.step() > from.step);
         self.reach = from;
     }
 }

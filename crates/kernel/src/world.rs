@@ -207,7 +207,7 @@ impl<M: Model> World<M> {
             for fact in &self.scratch {
                 let said = self.model.say(fact);
                 if said.mark {
-                    watch.mark(Mark { step, at, tone: said.tone, text: said.text });
+                    watch.mark(Mark { step, at, tone: said.tone, text: self.reword(said.text) });
                 }
             }
         }
@@ -334,7 +334,7 @@ impl<M: Model> Machine for World<M> {
     fn offers(&self) -> Offers {
         let event_offer = |scheduled: &crate::event_queue::Scheduled<M::Event>| EventOffer {
             number: scheduled.number,
-            label: self.model.name_event(&scheduled.event),
+            label: self.reword(self.model.name_event(&scheduled.event)),
             class: self.model.class(&scheduled.event),
             laned: scheduled.lane.is_some(),
             born: scheduled.born,
@@ -359,7 +359,7 @@ impl<M: Model> Machine for World<M> {
     }
 
     fn describe(&self, user_action: &UserAction) -> Result<String, InvalidAction> {
-        let event = |offered: Offered<'_, M>| self.model.name_event(&offered.0.event);
+        let event = |offered: Offered<'_, M>| self.reword(self.model.name_event(&offered.0.event));
         Ok(match user_action {
             UserAction::Act(_) | UserAction::Say(_) => {
                 let action = self.action(user_action)?.expect("an action's deed has an action");
@@ -422,9 +422,13 @@ impl<M: Model> Machine for World<M> {
         let skip = self.recent.len().saturating_sub(most);
         let line = |told: &Told<M::Fact>| {
             let said = self.model.say(&told.fact);
-            Line { step: told.step, at: told.at, text: said.text, tone: said.tone }
+            Line { step: told.step, at: told.at, text: self.reword(said.text), tone: said.tone }
         };
         self.recent.iter().skip(skip).map(line).collect()
+    }
+
+    fn reword(&self, text: String) -> String {
+        self.model.reword(&self.state, text)
     }
 
     fn figures(&self) -> Vec<Figure> {

@@ -232,6 +232,6 @@ impl OwnData {
 
 /// Asks for the code of the lab's reader.
 fn fetch_reader(ctx: &Context<OwnData>) {
-    let (Some(intake), link) = (ctx.props().lab.intake, ctx.link().clone()) else { return };
+    let (Some(intake), link) = (ctx.props().lab.input.intake, ctx.link().clone()) else { return };
     spawn_local(async move { link.send_message(DataMsg::Ready(intake.reader.load(|_| ()).await)) });
 }

@@ -118,9 +118,7 @@ fn choice(
         let is_chosen = place as i64 == value;
         // Once a hand has chosen, a browser heeds `selected` on new options alone.
         let key = if is_chosen { [*name, "!"].concat() } else { (*name).to_owned() };
-        tag!(option, value: *name, selected: is_chosen)
-            .key(key)
-            .text(entry.in_words(param, place as i64))
+        tag!(option, value: *name, selected: is_chosen).key(key).text(param.in_words(place as i64))
     });
     tag!(select, id: id(param), "aria-description": param.help).changed(hear).children(options)
 }

@@ -7,6 +7,7 @@ use crate::session::Msg;
 use crate::terms::Explainer;
 use crate::ui::lab_ref::LabRef;
 use dial::{dial, replaced};
+use kernel::Rank;
 use lab_kit::intake::Fixed;
 use widgets::tag;
 use yew::prelude::*;
@@ -25,7 +26,7 @@ pub fn params(
     let params = if only.is_some() { lab.0.params } else { lab.0.listed_params };
     let mut minors = only.map_or_else(|| (0..params.len()).collect(), <[usize]>::to_vec);
     let are_few = only.is_some_and(|only| only.len() <= MAJOR_MOST);
-    let majors = minors.iter().copied().filter(|&nth| are_few || params[nth].major);
+    let majors = minors.iter().copied().filter(|&nth| are_few || params[nth].rank == Rank::Major);
     let majors: Vec<usize> = majors.take(MAJOR_MOST).collect();
     minors.retain(|nth| !majors.contains(nth));
     let list = |which: &[usize]| {

@@ -122,17 +122,18 @@ fn table(shown: &Shown<'_>, nth: usize) -> Tag {
     let (rows, columns) = (grid.rows.param(params), grid.columns.param(params));
     let caption = grid.panels.map(|panels| {
         let panel = panels.param(params);
-        format!("{} {}", panel.label, shown.lab.in_words(panel, panels.values[nth]))
+        format!("{} {}", panel.label, panel.in_words(panels.values[nth]))
     });
-    let heads =
-        grid.columns.values.iter().map(|value| {
-            tag!(th, scope: "col").key(*value).text(shown.lab.in_words(columns, *value))
-        });
+    let heads = grid
+        .columns
+        .values
+        .iter()
+        .map(|value| tag!(th, scope: "col").key(*value).text(columns.in_words(*value)));
     let corner = tag!(td, class: "corner")
         .child(tag!(span).text(format!("{} →", columns.label)))
         .child(tag!(span).text(format!("{} ↓", rows.label)));
     let body = grid.rows.values.iter().enumerate().map(|(row, value)| {
-        let head = tag!(th, scope: "row").text(shown.lab.in_words(rows, *value));
+        let head = tag!(th, scope: "row").text(rows.in_words(*value));
         let cells = 0..grid.columns.values.len();
         let cells = cells.map(|column| cell(shown, grid.cell(nth, row, column)));
         tag!(tr).key(*value).child(head).children(cells)

@@ -115,13 +115,13 @@ pub struct CheckProps {
 
 impl CheckProps {
     pub(super) fn proposes_small(&self) -> bool {
-        self.lab.small.is_some_and(|small| small.is_proposed(self.lab.0, &self.params))
+        self.lab.check.small.is_some_and(|small| small.is_proposed(self.lab.0, &self.params))
     }
 
     /// The parameter values of the small system, or of the one on the stage.
     pub(super) fn searched_params(&self, is_small: bool) -> Vec<i64> {
         let mut params = self.params.clone();
-        if let Some(small) = self.lab.small.filter(|_| is_small) {
+        if let Some(small) = self.lab.check.small.filter(|_| is_small) {
             small.turn(self.lab.0, &mut params);
         }
         params
@@ -129,7 +129,7 @@ impl CheckProps {
 
     pub(super) fn default_limits(&self, is_small: bool) -> Budgets {
         let preset = self.preset.map(|index| self.lab.presets[index].key);
-        let small = self.lab.small.filter(|_| is_small);
+        let small = self.lab.check.small.filter(|_| is_small);
         default_limits(self.lab.0, &self.searched_params(is_small), small, preset)
     }
 }

@@ -47,7 +47,7 @@ fn button(
     let (effect, is_staged) = (change.effect(breach), change.params == staged);
     let button = tag!(button, class: "small", "aria-label": effect.clone(),
         "aria-pressed": if is_staged { "true" } else { "false" })
-    .text([if is_staged { "▶ " } else { "▷ " }, &entry.in_words(change.param, change.to)].concat());
+    .text([if is_staged { "▶ " } else { "▷ " }, &change.param.in_words(change.to)].concat());
     let Some(link) = breach.trace.link.clone() else { return unreplayed() };
     let note = format!(
         "the proof rests on “{}”. {effect} {}",

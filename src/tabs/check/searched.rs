@@ -26,7 +26,7 @@ impl Searched {
     /// The search of the run on the stage, under the form's plan.
     pub fn new(props: &CheckProps, plan: &Plan, asked: &Asked) -> Searched {
         let entry = props.lab.0;
-        let small = entry.small.filter(|_| plan.is_small && asked.from == From::Start);
+        let small = entry.check.small.filter(|_| plan.is_small && asked.from == From::Start);
         let params = props.searched_params(small.is_some());
         let first_step = if asked.from == From::Start { 0 } else { asked.step };
         let order = Order {

@@ -31,7 +31,7 @@ impl CheckTab {
             Inquiry::Form => "Can the system in the picture violate a property?",
         };
         let judges_code = roles::has(props.lab.card.slug, Role::CodeJudge);
-        let text = match (props.inquiry, props.lab.document) {
+        let text = match (props.inquiry, props.lab.input.document) {
             (Inquiry::OwnRun, Some(key)) if judges_code => {
                 ["Does this one check find a bug in your ", key, "?"].concat()
             }
@@ -79,7 +79,7 @@ impl CheckTab {
             .maybe(answering.and_then(|it| it.details(props.lab.0, &props.laws, &on_watch)))
             .child(settings)
             .child(tables);
-        let edit = props.lab.document.map(|key| {
+        let edit = props.lab.input.document.map(|key| {
             let edit = tag!(button).clicked(on_click(&props.on_command, PageCommand::PlayOn));
             tag!(div).child(edit.text(["Edit this ", key].concat()))
         });
@@ -122,7 +122,7 @@ impl CheckTab {
         let (props, link) = (ctx.props(), ctx.link());
         Form {
             plan: self.plan,
-            small: props.lab.small.map(|small| small.parts),
+            small: props.lab.check.small.map(|small| small.parts),
             on_resize: link.callback(CheckMsg::Resize),
             allowances: props.allowances,
             has_messages: props.has_messages,

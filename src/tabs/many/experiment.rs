@@ -100,7 +100,7 @@ impl Experiment {
     pub fn of(entry: &Entry) -> Experiment {
         Experiment {
             runs: 1_000,
-            length: entry.measure,
+            length: entry.measure.length,
             fault_rates: FaultRates::default(),
             turn: None,
             judges: true,

@@ -58,7 +58,7 @@ impl What {
         let has_formula = |info: &MetricInfo| {
             entry.formulas_of(info.key).any(|formula| formula.of(&recipe).is_ok())
         };
-        let named = sheet.metrics.iter().position(|it| entry.own_metric == Some(it.key));
+        let named = sheet.metrics.iter().position(|it| entry.measure.own_metric == Some(it.key));
         What::Metric(named.or_else(|| sheet.metrics.iter().position(has_formula)).unwrap_or(0))
     }
 }

@@ -265,7 +265,7 @@ impl ManyTab {
     fn prefer_own_design(&self, ctx: &Context<Self>) {
         if self.question.is_some()
             && ctx.props().has_own_run
-            && ctx.props().lab.own_metric.is_some()
+            && ctx.props().lab.measure.own_metric.is_some()
         {
             ctx.link().send_message(ManyMsg::AskOwnRun);
         }

@@ -22,7 +22,7 @@ pub fn question(entry: &Entry, sheet: &Sheet, shown: Shown) -> String {
             match turned {
                 Some(turned) => ["How does “", &metric, "” change with “", &turned, "”?"].concat(),
                 None => {
-                    let subject = entry.document.unwrap_or("system");
+                    let subject = entry.input.document.unwrap_or("system");
                     format!("What is “{metric}” over many runs of your {subject}?")
                 }
             }

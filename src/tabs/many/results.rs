@@ -28,7 +28,7 @@ pub fn results(
         .child(Explainer::of_page().text(tag!(p, class: "soft"), &small_print(sheet, shown)));
     let right = tag!(div, class: "many-column")
         .maybe(laws)
-        .maybe((!entry.formulas.is_empty()).then(|| theory(entry, sheet, shown)))
+        .maybe((!entry.measure.formulas.is_empty()).then(|| theory(entry, sheet, shown)))
         .maybe(scope);
     tag!(div, class: "many-results").child(left).child(right)
 }

@@ -20,7 +20,7 @@ pub fn shell_names_no_lab(sources: &[Source]) -> Vec<Breach> {
             breaches.push(Breach {
                 path: source.path.clone(),
                 line: line_of(&code, at),
-                what: "the shell picks a lab; let that lab declare a role in `Lab::ROLES`"
+                what: "the shell picks a lab; let that lab declare a role in `Card::roles`"
                     .to_owned(),
             });
         }

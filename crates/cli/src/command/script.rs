@@ -15,7 +15,7 @@ const KEY: &str = "script";
 
 /// Whether a lab runs scripts.
 pub fn is_run_by(entry: &Entry) -> bool {
-    entry.document == Some(KEY)
+    entry.input.document == Some(KEY)
 }
 
 /// Reads the file of `--script`, and returns the digest by which a recipe names it.

@@ -267,7 +267,7 @@ fn threads_search_a_run_with_own_data_as_one_thread_does() {
     let keys = (0..200).map(|nth| format!("key{nth}")).collect::<Vec<_>>().join("\n");
     let file = tempfile::NamedTempFile::with_suffix(".txt").unwrap();
     std::fs::write(&file, &keys).unwrap();
-    let intake = labs::find("hash-ring").unwrap().intake.unwrap();
+    let intake = labs::find("hash-ring").unwrap().input.intake.unwrap();
     let digest = intake.read("keys.txt", keys.as_bytes(), None).unwrap().digest;
     let link = format!("shards=3&replicas=2&virtual-nodes=4&data={digest:x}&seed=1");
     let args = ["check", "hash-ring", "--from", &link, "--data", file.path().to_str().unwrap()];

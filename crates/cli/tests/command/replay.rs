@@ -98,7 +98,7 @@ fn data_come_from_a_file() {
     let path = folder.path().join("keys.txt");
     std::fs::write(&path, "a\nb\nc\n").unwrap();
     let entry = labs::find("hash-ring").unwrap();
-    let data = entry.intake.unwrap().read("keys.txt", b"a\nb\nc\n", None).unwrap();
+    let data = entry.input.intake.unwrap().read("keys.txt", b"a\nb\nc\n", None).unwrap();
     let given = format!("#/lab/hash-ring?data={:x}", data.digest);
     let args = ["replay", &given, "--json", "--data", path.to_str().unwrap()];
     let figures = faultline(&args, b"").json()["figures"].clone();
@@ -112,8 +112,7 @@ fn a_link_finds_its_columns_and_lines_that_are_left_out_are_named() {
     let path = folder.path().join("posts.csv");
     std::fs::write(&path, "1;hello;Ada\n2;;Bob\n").unwrap();
     let data = labs::find("blog")
-        .unwrap()
-        .intake
+        .unwrap().input.intake
         .unwrap()
         .read("", b"user,text\nAda,hello", None)
         .unwrap();

@@ -85,7 +85,7 @@ fn a_proof_names_the_switch_that_it_rests_on_and_the_link_shows_why() {
         let [key, value, other, link, law] =
             ["knob", "value", "changed_to", "link", "law"].map(|key| row[key].as_str().unwrap());
         let param = login.params.iter().find(|param| param.key == key).unwrap();
-        let proved = login.setting(param, param.read(value).unwrap());
+        let proved = param.setting(param.read(value).unwrap());
         for part in [proved.as_str(), &format!("--param {key}={other}"), link] {
             assert!(list.contains(part), "{part} in {list}");
         }

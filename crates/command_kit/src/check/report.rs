@@ -214,7 +214,7 @@ impl<'a> Report<'a> {
 
     /// A line on the small system, where it was searched or would help.
     fn size(&self) -> String {
-        match (self.searched.small, self.entry.small) {
+        match (self.searched.small, self.entry.check.small) {
             // An exercise is small already.
             (None, _) if self.searched.scripted.is_some() => String::new(),
             (Some(small), _) if self.searched.is_from_link => format!("{}\n", small.say()),

@@ -27,10 +27,8 @@ pub struct Problem {
 
 pub const ALL: &[Problem] = include!(concat!(env!("OUT_DIR"), "/problems.rs"));
 
-/// The same as the lab's challenges, with their titles and the reasons for their guesses.
+/// The same as the lab's challenges.
 pub const CHALLENGES: &[Challenge] = include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
-pub const TITLES: &[(&str, &[&str])] = include!(concat!(env!("OUT_DIR"), "/titles.rs"));
-pub const ANSWERS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/answers.rs"));
 
 // The macro `for_each_problem`, with which each problem gets tests of its own.
 include!(concat!(env!("OUT_DIR"), "/tests.rs"));

@@ -46,7 +46,7 @@ impl Check {
         let file = open(&self.file).map_err(|why| with_hint(why, &self.file, &[Input::Design]))?;
         require_flows(&file)?;
         let link = link_of(whiteboard(), Recipe { seed: 1, ..recipe(&file.text) })?;
-        let (entry, small) = (whiteboard(), whiteboard().small);
+        let (entry, small) = (whiteboard(), whiteboard().check.small);
         let request =
             Request { link, from: From::Start, small, preset: None, budgets: &self.budgets };
         let (order, scope) = request.order(entry, None, &self.means)?;

@@ -51,7 +51,11 @@ pub(crate) fn survey<M: Model>(world: &mut World<M>, known: Option<u64>) -> Surv
             due: scheduled.due,
             place,
             is_timer: model.class(&scheduled.event) == Class::Timer,
-            caption: if is_new { model.caption(&scheduled.event) } else { String::new() },
+            caption: if is_new {
+                model.reword(&world.state, model.caption(&scheduled.event))
+            } else {
+                String::new()
+            },
         })
     };
     let nodes = 0..model.nodes(state).len().min(usize::from(u8::MAX)) as u8;
@@ -60,6 +64,12 @@ pub(crate) fn survey<M: Model>(world: &mut World<M>, known: Option<u64>) -> Surv
         scheduled: core.event_queue.iter().filter_map(placed).collect(),
         lost: lost.iter().filter_map(placed).collect(),
         node_status: nodes.map(|node| model.node_status(state, node)).collect(),
-        told: world.told_last().map(|fact| (model.sign(fact), model.say(fact))).collect(),
+        told: world
+            .told_last()
+            .map(|fact| {
+                let said = model.say(fact);
+                (model.sign(fact), Said { text: model.reword(&world.state, said.text), ..said })
+            })
+            .collect(),
     }
 }

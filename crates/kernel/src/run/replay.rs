@@ -3,6 +3,7 @@
 use super::Run;
 use crate::chart::record::record;
 use crate::chart::{Chart, STEPS};
+use crate::law::{Verdict, Watch};
 use crate::machine::Machine;
 use crate::outline::{Changed, changes};
 use crate::recipe::{Playhead, RecordedInput};
@@ -43,14 +44,18 @@ impl Replay<'_> {
 
     /// Takes one step; false where it does not come out, as in a run it did.
     pub(crate) fn step(&mut self) -> bool {
+        self.judged_step(None)
+    }
+
+    fn judged_step(&mut self, watch: Option<&mut Watch>) -> bool {
         let before = self.machine.step();
         match self.next_input().cloned() {
             Some(mut input) => {
                 input.at = input.at.max(self.machine.now());
-                self.machine.apply(&input, None).is_ok()
+                self.machine.apply(&input, watch).is_ok()
             }
             None => {
-                self.machine.advance(Time::END, 1, None);
+                self.machine.advance(Time::END, 1, watch);
                 self.machine.step() > before
             }
         }
@@ -99,15 +104,37 @@ impl Run {
         let Some(before) = self.machine.step().checked_sub(1).filter(|_| !after.is_empty()) else {
             return Vec::new();
         };
-        let mut replay = self.replay_from(|machine| machine.step() <= before);
-        replay.pass(Time::ZERO, before);
-        changes(replay.machine.outline(), after)
+        changes(self.replay_to(before).machine.outline(), after)
+    }
+
+    /// The machine after a step that has been played. The run stays where it is.
+    pub fn machine_at(&self, step: u64) -> Box<dyn Machine> {
+        self.replay_to(step).machine
+    }
+
+    /// The laws that the steps after this one have broken, up to the playhead. An earlier breach does not hide a
+    /// later one, but a state that was wrong already does not count.
+    pub fn broken_since(&self, step: u64) -> Vec<&'static str> {
+        let (laws, mut replay) = (self.laws(), self.replay_to(step));
+        let mut watch = Watch::new(&laws);
+        replay.machine.judge(&mut watch);
+        while replay.machine.step() < self.machine.step() && replay.judged_step(Some(&mut watch)) {}
+        let is_new =
+            |verdict: &Verdict| matches!(verdict, Verdict::Broken(breach) if breach.step > step);
+        let verdicts = laws.iter().zip(replay.machine.verdicts(&watch));
+        verdicts.filter(|(_, verdict)| is_new(verdict)).map(|(law, _)| law.name).collect()
+    }
+
+    fn replay_to(&self, step: u64) -> Replay<'_> {
+        let mut replay = self.replay_from(|machine| machine.step() <= step);
+        replay.pass(Time::ZERO, step);
+        replay
     }
 
     /// A replay from the last checkpoint that is early enough.
     fn replay_from(&self, is_early: impl Fn(&dyn Machine) -> bool) -> Replay<'_> {
         let last = self.checkpoints.iter().rposition(|c| is_early(&*c.machine)).unwrap_or(0);
-        let machine = self.checkpoints[last].machine.fork();
+        let machine = self.or_bookmark(last, is_early).fork();
         Replay { machine, inputs: &self.recipe.inputs, end: self.reach }
     }
 }

@@ -35,7 +35,8 @@ pub const PARAMS: &[Param] = &[
         help: "How many toss.",
         range: Range::Linear(1, 9),
         default: 3,
-        major: true,
+        rank: kernel::Rank::Major,
+        ..Param::NONE
     },
     Param {
         key: "tokens",
@@ -44,7 +45,8 @@ pub const PARAMS: &[Param] = &[
         help: "How many are tossed.",
         range: Range::Log(1, 40),
         default: 4,
-        major: true,
+        rank: kernel::Rank::Major,
+        ..Param::NONE
     },
     Param {
         key: "wire",
@@ -53,7 +55,8 @@ pub const PARAMS: &[Param] = &[
         help: "Whether messages overtake each other.",
         range: Range::Choice(&["any order", "first in, first out"]),
         default: 0,
-        major: true,
+        rank: kernel::Rank::Major,
+        ..Param::NONE
     },
     Param {
         key: "endless",
@@ -62,7 +65,7 @@ pub const PARAMS: &[Param] = &[
         help: "Whether tokens are never put away.",
         range: Range::Switch,
         default: 1,
-        major: false,
+        ..Param::NONE
     },
 ];
 

@@ -8,7 +8,7 @@
 //! | `lab` | declaration, entry and listing of a lab; presets; users' files |
 //! | `article` | the text of a lesson, and what its figures and sequence diagrams show |
 //! | [`guide`] | stories and challenges |
-//! | `steps` | the three steps of *Play*: a lab's fault, its sentences, and its second model |
+//! | [`play`] | the tab *Play*: its buttons and fields, its fault, its sentences, and drivers |
 //! | [`check`] | small systems, budgets, counterexamples, grids, trials |
 //! | [`measure`] | formulas and tables of many runs |
 //! | [`question`] | the questions of *Check* and *Many runs* |
@@ -25,23 +25,23 @@ pub mod golden;
 pub mod guide;
 mod lab;
 pub mod measure;
+pub mod play;
 pub mod presses;
 pub mod question;
-pub mod steps;
 pub mod testing;
 #[cfg(feature = "view")]
 pub mod view;
 pub mod web;
 
+pub use check::CheckSpec;
 pub use chunk::{Chunk, Missing};
-pub use lab::applied::in_words;
-pub use lab::declaration::Role;
-pub use lab::declaration::{Card, Lab, Lesson, PinnedTrace, Preset};
+pub use lab::declaration::{Card, InputSpec, Lab, Lesson, Role, Spec};
 pub use lab::document;
 pub use lab::entry::{Entry, Listed};
 pub use lab::intake::{self, Data};
 pub use lab::listing::Listing;
-pub use lab::preset;
+pub use lab::preset::{self, Preset};
 pub use lab::source::Source;
 pub use lab::unbuildable::Unbuildable;
 pub use lesson_macro::include_lesson;
+pub use measure::MeasureSpec;

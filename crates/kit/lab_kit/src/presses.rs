@@ -1,6 +1,5 @@
 //! A user of the three steps of *Play*, for the tests of a lab's sentences.
 
-use crate::steps::Steps;
 use crate::{Entry, Listed};
 use kernel::{Run, UserAction};
 
@@ -13,9 +12,9 @@ pub const BREAK: &str = "break";
 /// When that is not possible, or the lab has no steps.
 #[track_caller]
 pub fn press(entry: &'static Entry, run: &mut Run, button: &str) {
-    let steps = Steps::of(entry).expect("the lab has steps");
+    let steps = entry.steps().expect("the lab has steps");
     match button {
-        BREAK => steps.fault_at(entry, run.machine()).expect(BREAK).take(run).expect(BREAK),
+        BREAK => entry.fault(run.machine()).expect(BREAK).take(run).expect(BREAK),
         action => run.take(UserAction::Say(action.into())).expect(action),
     }
     steps.finish(entry, run);
@@ -31,7 +30,7 @@ pub fn pressed(entry: &'static Entry, scene: &str, buttons: &[&str]) -> (Run, St
     for button in buttons {
         press(entry, &mut run, button);
     }
-    let outcome = Steps::of(entry).and_then(|steps| (steps.outcome)(run.machine()));
+    let outcome = entry.steps().and_then(|steps| (steps.outcome)(run.machine()));
     let text = outcome.filter(|it| it.is_final).expect("the request has a result").text;
     (run, text)
 }

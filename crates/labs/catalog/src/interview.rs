@@ -112,9 +112,9 @@ mod tests {
     #[test]
     fn each_problem_is_one_of_the_whiteboard_or_an_outage_under_its_title() {
         let lab = crate::find(OWN_DESIGN_LAB).expect("the lab is in the list");
-        let challenges = lab.guide.challenges.iter().zip(lab.practice.challenges);
+        let challenges = lab.guide.challenges.iter();
         let mut own: BTreeSet<_> =
-            challenges.map(|(it, (title, _))| (OWN_DESIGN_LAB, it.key, *title)).collect();
+            challenges.map(|it| (OWN_DESIGN_LAB, it.key, it.title)).collect();
         for case in &crate::on_call::CASES {
             own.extend(
                 case.text.split('"').nth(1).map(|title| (crate::on_call::SLUG, case.key, title)),

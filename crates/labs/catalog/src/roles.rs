@@ -24,17 +24,17 @@ pub fn after(slug: &str) -> Option<&'static Listing> {
 
 /// Each role with its lab, in the order of the list.
 pub fn all() -> impl Iterator<Item = (&'static Listing, Role)> {
-    LABS.iter().flat_map(|lab| lab.roles.iter().map(move |role| (lab, *role)))
+    LABS.iter().flat_map(|lab| lab.card.roles.iter().map(move |role| (lab, *role)))
 }
 
 /// The lab that has a role.
 pub fn lab(role: Role) -> Option<&'static Listing> {
-    LABS.iter().find(|lab| lab.roles.contains(&role))
+    LABS.iter().find(|lab| lab.card.roles.contains(&role))
 }
 
 /// Whether the lab of a slug has a role.
 pub fn has(slug: &str, role: Role) -> bool {
-    crate::listed(slug).is_some_and(|lab| lab.roles.contains(&role))
+    crate::listed(slug).is_some_and(|lab| lab.card.roles.contains(&role))
 }
 
 #[cfg(test)]

@@ -46,7 +46,7 @@ fn listed(order: &Order) -> Result<&'static Entry, String> {
     crate::find(&order.slug).ok_or_else(|| format!("there is no lab “{}”", order.slug))
 }
 
-/// What a search has shown as a whole. Where it broke no law, the [prices](lab_kit::Lab::PRICES) that it saw follow,
+/// What a search has shown as a whole. Where it broke no law, the [prices](lab_kit::check::Price) that it saw follow,
 /// each with the lab's warning in the state that shows it.
 pub fn headline(entry: &Entry, laws: &[LawInfo], findings: &Findings) -> String {
     let is_open_script =

@@ -59,7 +59,7 @@ fn entries(with_scripts: bool) -> impl Iterator<Item = &'static Entry> {
     let only = std::env::var("LAB").ok().map(|slug| labs::find(&slug).expect("LAB names a lab"));
     labs::entries()
         .filter(move |entry| only.is_none_or(|only| only.card.slug == entry.card.slug))
-        .filter(move |entry| (entry.document == Some("script")) == with_scripts)
+        .filter(move |entry| (entry.input.document == Some("script")) == with_scripts)
 }
 
 /// The preset whose runs are pinned: the opening one, unless the files were written of another. A

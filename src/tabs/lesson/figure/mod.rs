@@ -139,6 +139,7 @@ impl Component for LiveFigure {
                 self.is_text_wanted = true;
                 self.show(lab, 1, true);
             }
+            FigureMsg::Do(Msg::Typed(_)) => return false,
             FigureMsg::Do(msg) => self.act(msg),
             FigureMsg::Frame(now_ms) => self.play_on(now_ms),
         }
@@ -176,7 +177,7 @@ impl LiveFigure {
     }
 
     fn is_moving(&self) -> bool {
-        self.session().is_some_and(Session::is_active)
+        self.session().is_some_and(Session::is_moving)
     }
 
     /// Shows the end of a step, and the way there if it `is_played`.
@@ -219,7 +220,8 @@ impl LiveFigure {
     fn follow(&mut self, ctx: &Context<Self>) {
         let Some(Ok(session)) = &self.session else { return };
         self.buttons.set_ordinary(&session.coming_ordinary_actions(), &[]);
-        if !session.is_active() {
+        self.buttons.set_repair(session.repair_offer(), false);
+        if !session.is_moving() {
             self.frame_ms = None;
         } else if self.frame.is_none() {
             let link = ctx.link().clone();
@@ -230,7 +232,7 @@ impl LiveFigure {
 
     /// The labels that are outlined once the picture is at rest: those of the step, or the reader's request.
     fn marked(&self) -> Vec<String> {
-        match self.session().filter(|session| !session.is_active()) {
+        match self.session().filter(|session| !session.is_moving()) {
             Some(session) if self.is_own => {
                 Vec::from_iter(session.outcome().and_then(|outcome| outcome.mark))
             }

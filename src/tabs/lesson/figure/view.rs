@@ -1,8 +1,8 @@
 //! What a live figure shows: its steps or options, its picture, its arrows, and the lab's ordinary buttons.
 
 use super::{FigureMsg, Guess, LiveFigure};
-use crate::panels::actions::ordinary;
-use crate::panels::requests::{requests, tone_of};
+use crate::panels::actions::{ordinary, repair};
+use crate::panels::requests::{requests, start_again, tone_of};
 use crate::session::{Msg, Session};
 use crate::shell::browser;
 use crate::shell::route::Route;
@@ -146,7 +146,7 @@ impl LiveFigure {
         } else {
             keys.child(back.text("Back"))
         };
-        let address = self.session().filter(|session| !session.is_active()).map(|session| {
+        let address = self.session().filter(|session| !session.is_moving()).map(|session| {
             let (lab, run) = (session.entry(), session.run());
             Route::run(lab.card.slug, link::write(lab.params, run)).write() + "&tab=play"
         });
@@ -158,12 +158,18 @@ impl LiveFigure {
         let (lab, id) = (ctx.props().lab, &ctx.props().id);
         let controls = |session: &Session| match session
             .steps()
-            .filter(|it| it.second.is_none() || session.is_second_model())
+            .filter(|it| it.by_hand_params.is_empty() || session.needs_stand_in())
         {
             Some(steps) => {
                 let plain = ordinary(lab, &self.buttons, &self.on);
-                let is_stuck = !session.is_active() && self.buttons.has_no_request();
-                Vec::from(requests(lab, session, steps, id, (plain, is_stuck), &self.on))
+                let again = self.is_own.then(|| start_again(session, &self.buttons, &self.on));
+                let keys = tag!(div, class: "outcome-keys")
+                    .maybe(repair(&self.buttons, &self.on))
+                    .maybe(again);
+                requests(lab, session, steps, id, plain, &self.on)
+                    .into_iter()
+                    .chain([keys.into()])
+                    .collect()
             }
             None => {
                 let start = on_click(&self.on, Msg::Preset(lab.play_preset()));

@@ -15,12 +15,12 @@ use serde_json::{Value, json};
 
 /// Counts the lab's tallies and prints them.
 pub fn run(entry: &'static Entry, means: &Means, is_json: bool) -> anyhow::Result<ExitCode> {
-    if entry.tallies.is_empty() {
+    if entry.check.tallies.is_empty() {
         return Err(bad_input(format!("no counts of {} are published", entry.card.slug)));
     }
     let mut verdict = Verdict::Holds;
     let mut all = Vec::new();
-    for tally in entry.tallies {
+    for tally in entry.check.tallies {
         let mut counting = Counting::new(tally);
         while let Some(work_order) = counting.next() {
             count(entry, &mut counting, work_order, means)?;

@@ -17,12 +17,12 @@ use serde_json::{Value, json};
 
 /// Judges the lab's grids and prints them.
 pub fn run(entry: &'static Entry, means: &Means, is_json: bool) -> anyhow::Result<ExitCode> {
-    if entry.grids.is_empty() {
+    if entry.check.grids.is_empty() {
         return Err(bad_input(format!("{} has no grid", entry.card.slug)));
     }
     let mut verdict = Verdict::Holds;
     let mut all = Vec::new();
-    for grid in entry.grids {
+    for grid in entry.check.grids {
         let cells = 0..grid.cells();
         let cells =
             cells.map(|cell| judge(entry, grid, cell, means)).collect::<Result<Vec<_>, _>>()?;

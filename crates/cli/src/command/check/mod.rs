@@ -286,14 +286,15 @@ impl Check {
 
     /// The small system, where that is what is searched.
     fn small(&self, entry: &Entry) -> Option<Small> {
-        entry.small.filter(|_| self.small || !self.is_described())
+        entry.check.small.filter(|_| self.small || !self.is_described())
     }
 
     /// Advice before a search of the large system, where the options chose neither its size nor a limit.
     fn advice(&self, entry: &Entry) -> anyhow::Result<Option<String>> {
         let is_bounded = self.means.limit.is_some() || self.depth.is_some();
         let is_chosen = self.full || self.from.is_some() || self.small(entry).is_some();
-        let Some(small) = entry.small.filter(|_| !(is_bounded || is_chosen || self.json)) else {
+        let Some(small) = entry.check.small.filter(|_| !(is_bounded || is_chosen || self.json))
+        else {
             return Ok(None);
         };
         let mut keys = self.params.iter().filter_map(|given| Some(given.split_once('=')?.0));

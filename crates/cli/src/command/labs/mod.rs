@@ -58,7 +58,7 @@ fn lab(entry: &Entry) -> Value {
         "question": entry.card.question,
         "chapter": entry.card.chapter,
         "version": entry.version,
-        "knobs": entry.params.iter().map(|it| param(entry, it)).collect::<Vec<_>>(),
+        "knobs": entry.params.iter().map(|it| param(it)).collect::<Vec<_>>(),
         "presets": entry.presets.iter().map(preset).collect::<Vec<_>>(),
         "questions": {
             "check": Value::from_iter(entry.questions.check.iter().map(|it| question(it.key, it.text))),
@@ -67,7 +67,7 @@ fn lab(entry: &Entry) -> Value {
     })
 }
 
-fn param(entry: &Entry, param: &Param) -> Value {
+fn param(param: &Param) -> Value {
     let (low, high) = param.range.bounds();
     let values = match param.range {
         Range::Linear(..) | Range::Log(..) => json!({ "from": low, "to": high }),
@@ -75,7 +75,7 @@ fn param(entry: &Entry, param: &Param) -> Value {
             (low..=high).map(|value| param.write(value)).collect::<Vec<_>>().into()
         }
     };
-    let words = values.is_array().then(|| (low..=high).map(|value| entry.in_words(param, value)));
+    let words = values.is_array().then(|| (low..=high).map(|value| param.in_words(value)));
     let words = words.map(Vec::from_iter);
     json!({
         "key": param.key,

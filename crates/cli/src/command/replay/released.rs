@@ -4,7 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use kernel::Tone;
-use lab_kit::steps::Steps;
+use lab_kit::play::Play;
 
 use super::{Replay, Replayed};
 
@@ -114,7 +114,7 @@ fn the_steps_of_play_have_the_same_outcomes() {
         let [lab, preset, sentence, tone] = &row[..] else { panic!("{row:?}") };
         assert_eq!(link[..2], row[..2]);
         let Replayed { entry, run, .. } = replay(preset, &link[2]);
-        let outcome = (Steps::of(entry).unwrap().outcome)(run.machine()).unwrap();
+        let outcome = (entry.steps().unwrap().outcome)(run.machine()).unwrap();
         let what = format!("{lab}, {preset}: “{}” was “{sentence}”", outcome.text);
         assert!(outcome.is_final, "{what}");
         let shown = match outcome.tone {

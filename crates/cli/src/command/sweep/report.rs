@@ -121,7 +121,7 @@ impl Report<'_> {
     /// The closed forms that do not hold, each once, and why.
     fn silent_formulas(&self, text: &mut String, point: u32) -> anyhow::Result<()> {
         let recipe = self.sheet.plan.recipe(point, 0);
-        let formulas = self.sheet.entry.formulas.iter().filter(|_| self.other.is_none());
+        let formulas = self.sheet.entry.measure.formulas.iter().filter(|_| self.other.is_none());
         let mut told = Vec::new();
         for formula in formulas {
             if let Err(why) = formula.of(&recipe)

@@ -254,7 +254,7 @@ fn place(entry: &Entry, dial: Dial, value: i64) -> String {
     match dial {
         Dial::Param(index) => match &entry.params[index as usize] {
             param if matches!(param.range, Range::Choice(_) | Range::Switch) => {
-                entry.in_words(param, value)
+                param.in_words(value)
             }
             param if param.unit == "ms" && value >= 1_000 && value % 100 == 0 => {
                 kernel::decimal::plain(value as f64 / 1e3) + " s"

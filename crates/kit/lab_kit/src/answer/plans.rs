@@ -18,7 +18,7 @@ impl ManyQuestion {
             let (mut recipe, change) = split_scene(entry, self.scene)?;
             apply(entry, &mut recipe, change)?;
             apply(entry, &mut recipe, own)?;
-            let length = self.length.unwrap_or(entry.measure);
+            let length = self.length.unwrap_or(entry.measure.length);
             Plan::new(recipe, length, axes.clone(), self.seeds, judges)
                 .map_err(|why| why.to_string())
         };

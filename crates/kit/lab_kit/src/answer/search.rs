@@ -7,8 +7,7 @@ use crate::check::scope::{budgets, read_limits};
 use crate::check::words;
 use crate::measure::numbers::list;
 use crate::question::{CheckQuestion, Fix};
-use kernel::Budgets;
-use kernel::{FaultRates, Kind, LawInfo, Recipe, link};
+use kernel::{Budgets, FaultRates, Kind, LawInfo, Recipe, link};
 
 /// The limit on the states of each search of a question.
 const STATES: u64 = 1_000_000;
@@ -40,7 +39,7 @@ impl CheckQuestion {
     /// When the question names a preset, parameter, value or budget that the lab does not have.
     pub fn search(&self, entry: &Entry, fix: Option<&Fix>) -> Result<Search, String> {
         let (mut recipe, change) = split_scene(entry, self.scene)?;
-        if let Some(small) = entry.small {
+        if let Some(small) = entry.check.small {
             small.turn(entry, &mut recipe.params);
         }
         apply(entry, &mut recipe, change)?;

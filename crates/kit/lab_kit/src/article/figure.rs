@@ -4,7 +4,6 @@
 
 use crate::Entry;
 use crate::guide::{Directions, Go, STEPS, Stop, has, told};
-use crate::steps::Steps;
 use kernel::{Playhead, Run, Span, UserAction};
 
 /// A step is shown within so many milliseconds, unless it names its own time.
@@ -148,7 +147,7 @@ impl Moment {
         value: &'static str,
     ) -> Result<(), String> {
         let run = &mut self.run;
-        let steps = || Steps::of(lab).ok_or("this lab has not the three steps of Play");
+        let steps = || lab.steps().ok_or("this lab has not the three steps of Play");
         match key {
             "Do" => Go::Do(value).take(lab, run)?,
             "Press" => {
@@ -156,7 +155,7 @@ impl Moment {
                 steps()?.finish(lab, run);
             }
             "Break" => {
-                let fault = steps()?.fault_at(lab, run.machine());
+                let fault = lab.fault(run.machine());
                 fault.ok_or("the fault is not possible here")?.take(run)?;
             }
             "Finish" => steps()?.finish(lab, run),
@@ -198,7 +197,7 @@ impl Moment {
             _ = run.seek_playhead(end);
         }
         words.push(lab.summary(run.machine()));
-        words.extend(Steps::of(lab).and_then(|it| (it.outcome)(run.machine())).map(|it| it.text));
+        words.extend(lab.steps().and_then(|it| (it.outcome)(run.machine())).map(|it| it.text));
         words
     }
 }

@@ -5,36 +5,77 @@
 pub struct Coverage {
     /// The keys of the parameters that make the system larger.
     pub size: &'static [&'static str],
-    /// The budgets that count requests and other work, each as its label and the label's singular.
-    pub workload: &'static [(&'static str, &'static str)],
-    /// The budgets that count faults, in the same form.
-    pub faults: &'static [(&'static str, &'static str)],
-    /// The keys of budgets on the command line and in JSON, each behind its label. A budget that is not listed has
-    /// the first word of its label.
-    pub budget_keys: &'static [(&'static str, &'static str)],
-    /// The parameters that put faults into a run unless they are zero, each with the label of that fault's budget.
-    /// The label is empty where the parameter has no budget of its own.
-    pub fault_params: &'static [(&'static str, &'static str)],
+    /// The model's own budgets.
+    pub budgets: &'static [BudgetName],
+    /// The parameters that put faults into a run unless they are zero.
+    pub fault_params: &'static [FaultParam],
     /// The settings that break a rule on purpose.
     pub mistakes: &'static [Mistake],
     /// The parameters whose default is a mistake that only old links need, each with its right value.
     pub corrections: &'static [(&'static str, i64)],
-    /// The presets whose failure needs other budgets than the default ones: key and budgets.
-    pub preset_budgets: &'static [(&'static str, &'static str)],
+    /// The presets whose failure needs other budgets than the default ones.
+    pub preset_budgets: &'static [PresetBudgets],
 }
 
 impl Coverage {
     /// A lab that declares nothing. All its budgets count as faults.
     pub const NONE: Coverage = Coverage {
         size: &[],
-        workload: &[],
-        faults: &[],
-        budget_keys: &[],
+        budgets: &[],
         fault_params: &[],
         mistakes: &[],
         corrections: &[],
         preset_budgets: &[],
     };
+}
+
+/// What a verdict calls one of a model's budgets.
+#[derive(Clone, Copy, Debug)]
+pub struct BudgetName {
+    /// Its label in the model, which is a plural.
+    pub label: &'static str,
+    /// That label's singular.
+    pub singular: &'static str,
+    /// Its key on the command line and in JSON, where that is not the first word of its label.
+    pub key: Option<&'static str>,
+    /// Whether it counts faults, and not work.
+    pub is_fault: bool,
+}
+
+impl BudgetName {
+    /// A budget that counts requests or other work.
+    pub const fn work(label: &'static str, singular: &'static str) -> BudgetName {
+        BudgetName { label, singular, key: None, is_fault: false }
+    }
+
+    /// A budget that counts faults.
+    pub const fn fault(label: &'static str, singular: &'static str) -> BudgetName {
+        BudgetName { label, singular, key: None, is_fault: true }
+    }
+
+    /// The same with a key of its own.
+    #[must_use]
+    pub const fn with_key(self, key: &'static str) -> BudgetName {
+        BudgetName { key: Some(key), ..self }
+    }
+}
+
+/// A parameter that puts faults into a run unless it is zero.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FaultParam {
+    /// Its key.
+    pub param: &'static str,
+    /// The label of that fault's budget; empty where it has none of its own.
+    pub budget: &'static str,
+}
+
+/// The budgets that expose the failure of a preset.
+#[derive(Clone, Copy, Debug)]
+pub struct PresetBudgets {
+    /// The preset's key.
+    pub preset: &'static str,
+    /// A text such as `drops=1&crashes=1`.
+    pub budgets: &'static str,
 }
 
 /// A setting that breaks a rule on purpose. Parameters and budgets are written as in a

@@ -4,8 +4,7 @@
 use crate::check::findings::{Answer, Counterexample, End, Findings};
 use crate::check::words;
 use crate::lab::source::Source;
-use kernel::Budgets;
-use kernel::{LawInfo, Param};
+use kernel::{Budgets, LawInfo, Param};
 
 /// A law under every setting of two or three parameters.
 #[derive(Clone, Copy, Debug)]
@@ -285,7 +284,7 @@ mod tests {
 
     const fn param(key: &'static str, default: i64) -> Param {
         let range = Range::Linear(1, 9);
-        Param { key, label: key, unit: "", help: "", range, default, major: false }
+        Param { key, label: key, range, default, ..Param::NONE }
     }
 
     const PARAMS: &[Param] =

@@ -3,7 +3,6 @@
 
 use super::findings::{Answer, Count, Counterexample, End, Findings, From, Order};
 use super::words;
-use crate::steps::Second;
 use crate::{Data, Entry};
 use kernel::check::{self, Cut, Finding, Memory, Timing};
 use kernel::link::{self, Carrier, Limits};
@@ -44,15 +43,14 @@ impl Job {
     ) -> Result<Job, String> {
         let mut link =
             link::read(entry.params, entry.version, &order.link).map_err(|why| why.to_string())?;
-        if Second::chosen(entry, &link.recipe.params).is_some() {
-            return Err(Second::UNSEARCHED.to_owned());
-        }
-        let small = entry.small.filter(|_| is_small);
+        let is_by_hand = entry.is_by_hand(&link.recipe.params);
+        entry.leave_by_hand(&mut link.recipe);
+        let small = entry.check.small.filter(|_| is_small);
         if let Some(small) = small {
             small.turn(entry, &mut link.recipe.params);
         }
         let is_small = small.is_some();
-        if order.from == From::Start || is_small {
+        if order.from == From::Start || is_small || is_by_hand {
             link.recipe.data = entry.only_document(link.recipe.data);
             link.recipe.fault_rates = FaultRates::default();
             link.recipe.inputs.clear();
@@ -237,7 +235,7 @@ impl Job {
     }
 }
 
-/// What a search has shown as a whole. Where it broke no law, the [prices](crate::Lab::PRICES) that it saw follow,
+/// What a search has shown as a whole. Where it broke no law, the [prices](super::Price) that it saw follow,
 /// each with the lab's warning in the state that shows it.
 pub fn headline(entry: &Entry, laws: &[LawInfo], findings: &Findings) -> String {
     let mut text = words::headline(findings);

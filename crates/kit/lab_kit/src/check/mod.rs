@@ -7,11 +7,13 @@ pub mod job;
 mod law;
 pub mod scope;
 pub(crate) mod small;
+mod spec;
 pub mod tally;
 pub(crate) mod trial;
 pub mod words;
 
-pub use coverage::{Coverage, Mistake};
+pub use coverage::{BudgetName, Coverage, FaultParam, Mistake, PresetBudgets};
 pub use law::{never, seen};
 pub use small::Small;
+pub use spec::{CheckSpec, ChoiceBudgets, Price, Unsearched};
 pub use trial::{Counter, Mean, Printed, Trial};

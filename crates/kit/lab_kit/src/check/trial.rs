@@ -16,7 +16,7 @@ pub enum Trial {
     /// Scene, budgets, counts: as `Proved`, with distinct states, generated states, depth and situations seen.
     Counted(&'static str, &'static str, [u64; 4]),
     /// Scene, budgets, law or situation, steps, and whether the declared delays allow them: the shortest trace
-    /// replays as a run. Where the scene is a preset of [`Lab::COUNTEREXAMPLES`](crate::Lab::COUNTEREXAMPLES), it
+    /// replays as a run. Where the scene is a preset with [`cues`](crate::Preset::cues), it
     /// begins with this trace.
     Shortest(&'static str, &'static str, &'static str, u64, bool),
     /// Scene, law: a run breaks nothing, and this situation is seen.
@@ -46,7 +46,7 @@ pub struct Printed {
     pub what: &'static str,
     /// The scene in which the model gives it.
     pub scene: &'static str,
-    /// The key of a metric, or of one of [`Lab::COUNTS`](crate::Lab::COUNTS).
+    /// The key of a metric, or of one of [`CheckSpec::counts`](super::CheckSpec::counts).
     pub metric: &'static str,
     /// The number of seeds. Each must give a value.
     pub seeds: u64,

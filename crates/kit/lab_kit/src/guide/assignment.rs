@@ -103,7 +103,9 @@ impl Assignment {
             format!("the task is damaged, or it is none of this lab's: {}", keys.join(", "))
         };
 
-        if let Some((key, from)) = code.split_once('.').filter(|it| Some(it.0) == entry.document) {
+        if let Some((key, from)) =
+            code.split_once('.').filter(|it| Some(it.0) == entry.input.document)
+        {
             let from = text(from).filter(|from| from.contains("&fp=")).ok_or_else(unknown)?;
             entry.run(&from)?;
             return Ok(Assignment {
@@ -214,7 +216,7 @@ impl Assignment {
     /// # Errors
     /// When the lab has no text, or no link can carry the task.
     pub fn set_on_text(entry: &Entry, recipe: &Recipe) -> Result<Assignment, String> {
-        let key = entry.document.ok_or("this lab has no text to change")?;
+        let key = entry.input.document.ok_or("this lab has no text to change")?;
         let from = link::write(entry.params, &entry.start(entry.as_written(recipe, recipe.seed))?);
         if from.len() > link::ADDRESS_MAX {
             return Err(["this ", key, " is too long for a link: hand out its file"].concat());
@@ -245,9 +247,8 @@ impl Assignment {
     /// When the task starts nowhere in this lab.
     pub fn checklist(&self, entry: &Entry) -> Result<Vec<(Goal<'static>, String)>, String> {
         let laws = entry.run(&self.from)?.laws();
-        let mut titled = entry.guide.challenges.iter().zip(entry.practice.challenges);
-        let own = titled.find(|(challenge, _)| challenge.key == self.code).map(|(_, it)| it.1);
-        let mut own = own.unwrap_or_default().iter();
+        let challenge = entry.guide.challenges.iter().find(|challenge| challenge.key == self.code);
+        let mut own = challenge.map_or(&[][..], |challenge| challenge.goal_texts).iter();
         Ok(self.goals.iter().map(|goal| (*goal, goal.words(&laws, &mut own))).collect())
     }
 

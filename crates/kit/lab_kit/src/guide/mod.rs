@@ -7,7 +7,6 @@ mod assignment;
 mod gesture;
 mod goal;
 mod judging;
-mod play;
 mod practice;
 mod repair;
 mod scenario;
@@ -16,7 +15,6 @@ mod stop;
 mod task;
 mod text_task;
 pub mod texts;
-mod usage;
 
 pub use assignment::Assignment;
 pub use gesture::Gesture;
@@ -24,16 +22,13 @@ pub use gesture::Touch;
 pub use goal::{Finding, figure_text};
 pub use goal::{Goal, Hazard, measure};
 pub use judging::{Judging, Ruling, SEEDS};
-pub use play::{Evidence, Play};
-pub use practice::Practice;
+pub use practice::{GuessTopic, Practice};
 pub use scenario::{Scenario, Work};
 pub use schedule::{BEAT_MS, Beat, Directions, Schedule};
 pub(crate) use stop::has;
 pub use stop::{Go, Look, STEPS, Stop, told, verdict};
 pub use task::{Challenge, Guess, Outcome, Task, name_of};
 pub use text_task::{Decision, Deliberation, Missed, TextJudge};
-pub use usage::Usage;
-pub(crate) use usage::{offers, ordinary};
 
 use crate::Source;
 

@@ -67,7 +67,7 @@ impl<'a> Baseline<'a> {
     /// The objection to a system that does less than half of the work in the same time.
     fn stalls(&self, params: &[i64]) -> Objection {
         let inputs = &self.start.inputs;
-        for work in self.entry.scenario().work {
+        for work in self.entry.practice.scenario.work {
             // Where the task's faults stop all work, it is measured without them. A first action may be the work.
             for given in [inputs.len(), 0, inputs.len().min(1)] {
                 let done = |params| work.done(self.entry, &self.play(params, &inputs[..given])?.0);
@@ -122,7 +122,7 @@ impl<'a> Baseline<'a> {
         Ok(is_kept.then(|| {
             format!(
                 "The mistake “{}” is switched on. This run only hides it.",
-                self.entry.in_words(&self.entry.params[at], params[at])
+                self.entry.params[at].in_words(params[at])
             )
         }))
     }
@@ -280,7 +280,7 @@ fn advance(run: &mut Run, until: Time, step: u64) {
 fn with_scenario(entry: &Entry, recipe: &Recipe, params: &[i64]) -> Vec<i64> {
     let mut params = params.to_vec();
     for (at, param) in entry.params.iter().enumerate() {
-        let scenario = entry.scenario();
+        let scenario = entry.practice.scenario;
         if scenario.has(param.key)
             || scenario.has(&[param.key, "=", &param.write(params[at])].concat())
         {

@@ -25,8 +25,8 @@ pub enum Go {
     From(&'static str),
     /// Does an action, in the lab's text form. Later actions of the scene are left out then.
     Do(&'static str),
-    /// Presses *Break it*.
-    InjectedFault,
+    /// Injects the fault of *Break it*, without a request of its own.
+    InjectFault,
     /// Lets the first scheduled event whose name has this pattern happen now.
     Fire(&'static str),
     /// Loses the first message whose name has this pattern.
@@ -159,8 +159,8 @@ impl Go {
                 return Ok(());
             }
             Go::Do(action) => UserAction::Say(action.into()),
-            Go::InjectedFault => {
-                UserAction::Say(entry.injected_fault(run.machine()).unwrap_or_default().into())
+            Go::InjectFault => {
+                UserAction::Say(entry.fault_action(run.machine()).unwrap_or_default().into())
             }
             Go::Fire(pattern) => UserAction::Fire(event(pattern)?),
             Go::Lose(pattern) => UserAction::Drop(event(pattern)?),

@@ -11,10 +11,14 @@ use kernel::{Recipe, RecordedInput, Run, Time, UserAction};
 pub struct Challenge {
     /// In links, in kebab-case.
     pub key: &'static str,
+    /// Its heading.
+    pub title: &'static str,
     /// What is to be done, in a sentence or two.
     pub ask: &'static str,
     /// Start, goals and moves.
     pub task: Task<'static>,
+    /// A plain sentence for each goal that is about a figure, in their order.
+    pub goal_texts: &'static [&'static str],
     /// A question before the challenge.
     pub guess: Option<Guess>,
     /// A nudge, for a learner who asks.
@@ -32,6 +36,8 @@ pub struct Guess {
     pub scene: &'static str,
     /// The answer is yes if its run meets this goal, within the steps of the task.
     pub yes: Goal<'static>,
+    /// Why it comes out as it does, in a sentence or two.
+    pub why: &'static str,
 }
 
 /// Start, goals and moves.
@@ -112,7 +118,7 @@ impl Task<'_> {
             return text_task::rule(entry, &start, recipe).await;
         }
         let (mut moves, mut violated_rules) = (Vec::new(), Vec::new());
-        if let Some(key) = entry.document.filter(|_| recipe.data != start.data) {
+        if let Some(key) = entry.input.document.filter(|_| recipe.data != start.data) {
             violated_rules.push(["The ", key, " must stay as it is."].concat());
         }
         if (recipe.seed, recipe.fault_rates, recipe.stop)
@@ -123,7 +129,7 @@ impl Task<'_> {
         }
         for (param, (was, is)) in entry.params.iter().zip(start.params.iter().zip(&recipe.params)) {
             if was != is {
-                moves.push(format!("{}: {}", param.label, entry.in_words(param, *is)));
+                moves.push(format!("{}: {}", param.label, param.in_words(*is)));
                 if !self.allows_param(param.key) {
                     violated_rules
                         .push(format!("The parameter “{}” must stay as it is.", param.label));

@@ -50,13 +50,13 @@ impl Task<'static> {
 impl Task<'_> {
     /// Whether its solution is a text.
     pub fn is_on_text(&self, entry: &Entry) -> bool {
-        entry.document.is_some_and(|key| self.allows_param(key))
+        entry.input.document.is_some_and(|key| self.allows_param(key))
     }
 }
 
 /// Judges the text of a recipe. Its seed, its user actions and the parameters that a user can turn do not count.
 pub(super) async fn rule(entry: &Entry, start: &Recipe, recipe: &Recipe) -> Result<Ruling, String> {
-    let judge = entry.judge;
+    let judge = entry.input.judge;
     #[cfg(feature = "view")]
     let judge = judge.or_else(|| (entry.judge_apart)()?.here());
     let judge = judge.ok_or("this program has no judge for the texts of this lab")?;
@@ -69,7 +69,7 @@ pub(super) async fn rule(entry: &Entry, start: &Recipe, recipe: &Recipe) -> Resu
         }
     };
     let is_changed = entry.as_written(recipe, 0) != entry.as_written(start, 0);
-    let moves = entry.document.filter(|_| is_changed).map(|key| ["another ", key].concat());
+    let moves = entry.input.document.filter(|_| is_changed).map(|key| ["another ", key].concat());
     let (words, findings) = goals.into_iter().unzip();
     let missed = match missed {
         Some(Missed::Seed(seed)) => Some(played(entry, entry.as_written(recipe, seed)).await?),

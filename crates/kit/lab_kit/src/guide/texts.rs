@@ -15,13 +15,17 @@ pub struct Texts {
 impl Texts {
     #[cfg(feature = "split")]
     pub(crate) const NONE: Texts = Texts {
-        lesson: Lesson { article: "", sources: &[] },
+        lesson: crate::Spec::NONE.lesson,
         interview: super::Guide::NONE.interview,
         systems: &[],
     };
 
     /// Those of a lab.
     pub const fn of<L: Lab>() -> Texts {
-        Texts { lesson: L::LESSON, interview: L::GUIDE.interview, systems: L::GUIDE.systems }
+        Texts {
+            lesson: L::SPEC.lesson,
+            interview: L::SPEC.guide.interview,
+            systems: L::SPEC.guide.systems,
+        }
     }
 }

@@ -6,13 +6,12 @@ use crate::check::grid::{Grid, Judged};
 use crate::check::small::Small;
 use crate::check::tally::{Tally, WorkOrder};
 use crate::{Entry, Unbuildable};
-use kernel::decimal::thousands;
-use kernel::{Param, Range, Recipe, Run, link};
+use kernel::{Recipe, Run, link};
 
 impl Grid {
     /// A cell as [`Grid::say`] has it, with the lab's words for its values.
     pub fn describe(&self, entry: &Entry, cell: usize, judged: Option<&Judged>) -> String {
-        self.say_with(entry.params, &|param, value| entry.in_words(param, value), cell, judged)
+        self.say_with(entry.params, &|param, value| param.in_words(value), cell, judged)
     }
 
     /// The search of a cell, within so many states.
@@ -83,42 +82,10 @@ impl Small {
     }
 }
 
-/// A parameter's value in the words of a lab's [`CHOICES`](crate::Lab::CHOICES), for a view that has no entry.
-pub fn in_words(choices: &[(&str, &[&str])], param: &Param, value: i64) -> String {
-    let words = choices.iter().find(|(key, _)| *key == param.key);
-    let word = words.and_then(|(_, words)| words.get(usize::try_from(value).ok()?));
-    word.map_or_else(|| param.write(value), |word| (*word).to_owned())
-}
-
-/// A label with a value and its unit.
-pub(crate) fn labelled(label: &str, value: &str, unit: &str) -> String {
-    [label, ": ", value, if unit.is_empty() { "" } else { " " }, unit].concat()
-}
-
 impl Entry {
-    /// A parameter's value as a reader sees it. Links and commands have [`kernel::Param::write`] instead.
-    pub fn in_words(&self, param: &Param, value: i64) -> String {
-        in_words(self.choices, param, value)
-    }
-
-    /// A parameter with its value, as a reader sees them: “keys: 10,000”, “resend: never”, “no time-out”.
-    pub fn setting(&self, param: &Param, value: i64) -> String {
-        if let Some((_, words)) = self.zeros.iter().find(|it| it.0 == param.key && value == 0) {
-            return (*words).to_owned();
-        }
-        let text = match param.range {
-            Range::Linear(..) | Range::Log(..) => thousands(&value.to_string()),
-            Range::Choice(_) | Range::Switch => self.in_words(param, value),
-        };
-        // Only a unit of one whole word has a singular: “rows”, but not “ms” or “requests/s”.
-        let is_word = |it: &&str| it.len() > 2 && it.bytes().all(|it| it.is_ascii_lowercase());
-        let singular = param.unit.strip_suffix('s').filter(|it| value == 1 && is_word(it));
-        labelled(param.label, &text, singular.unwrap_or(param.unit))
-    }
-
     /// A recipe's [`Recipe::data`] where they are a text, which goes wherever its link goes. A loaded file does not.
     pub fn only_document(&self, data: Option<u64>) -> Option<u64> {
-        data.filter(|_| self.document.is_some())
+        data.filter(|_| self.input.document.is_some())
     }
 
     /// The run that the text of a recipe describes, under a seed: without user actions, and with the listed parameters
@@ -136,7 +103,7 @@ impl Entry {
         if std::mem::replace(&mut recipe.data, digest).is_some() == digest.is_some() {
             return;
         }
-        for (key, value) in self.intake.map_or(&[][..], |intake| intake.turns) {
+        for (key, value) in self.input.intake.map_or(&[][..], |intake| intake.turns) {
             if let Some(nth) = self.params.iter().position(|param| param.key == *key) {
                 recipe.params[nth] =
                     if digest.is_some() { *value } else { self.params[nth].default };

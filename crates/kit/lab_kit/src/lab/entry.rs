@@ -1,27 +1,24 @@
 //! A lab without its model's type, as the page and the command line use it.
 
-use crate::check::coverage::Coverage;
-use crate::check::grid::Grid;
-use crate::check::small::Small;
-use crate::check::tally::Tally;
-use crate::check::trial::{Counter, Trial};
+use crate::check::CheckSpec;
 use crate::chunk::{Chunk, Missing};
+use crate::guide::Guide;
+#[cfg(feature = "view")]
+use crate::guide::TextJudge;
 use crate::guide::texts::Texts;
-use crate::guide::{Guide, Play, Practice, Scenario, TextJudge, Usage};
-use crate::lab::declaration::{Card, Lab, Lesson, PinnedTrace, Preset};
+use crate::lab::declaration::{InputSpec, Lab, Spec};
 use crate::lab::document;
-use crate::lab::intake::{Data, Intake};
+use crate::lab::intake::Data;
 use crate::lab::unbuildable::Unbuildable;
 use crate::measure::formula::Formula;
-use crate::question::Questions;
-use crate::steps::Second;
 #[cfg(feature = "view")]
 use crate::view::lab_view::Below;
 use kernel::machine::ActionOffer;
 use kernel::model::Allowance;
 use kernel::sweep::{Length, Plan};
 use kernel::world::Searcher;
-use kernel::{Machine, Param, Recipe, Run, Span, Stop, Time, World};
+use kernel::{Machine, Param, Rank, Recipe, Run, Span, Stop, Time, World};
+use std::ops::Deref;
 
 /// Makes the machine of a recipe.
 type Build = fn(&Recipe, Option<&Data>, Searcher) -> Result<Box<dyn Machine>, Unbuildable>;
@@ -34,89 +31,26 @@ pub use crate::lab::declaration::Lab as Listed;
 #[cfg(feature = "view")]
 pub use crate::view::lab_view::View as Listed;
 
-/// A lab behind one type: what the list holds.
+/// A lab behind one type: its [`Spec`], to which it dereferences, and its code.
 pub struct Entry {
-    /// Name, question, chapter.
-    pub card: Card,
-    /// Every scalar parameter.
-    pub params: &'static [Param],
-    /// Named recipes; the first is that of an empty link.
-    pub presets: &'static [Preset],
-    /// User actions on messages and timers in some of them.
-    pub counterexamples: &'static [PinnedTrace],
-    /// The lesson. A split page has it in a chunk instead.
-    pub lesson: Lesson,
-    /// Story, challenges, and what comes after them.
-    pub guide: Guide,
-    /// Titles, and the words of goals.
-    pub practice: Practice,
-    /// What the tabs *Check* and *Many runs* ask.
-    pub questions: Questions,
-    /// What the lab claims of itself; empty in a page.
-    pub trials: &'static [Trial],
-    /// Numbers that are no metric of a run.
-    pub counts: &'static [Counter],
-    /// Reads a file that a person loads, where the lab takes data.
-    pub intake: Option<&'static Intake>,
-    /// Laws under every setting of a few parameters.
-    pub grids: &'static [Grid],
-    /// Counts of states under every setting of a parameter.
-    pub tallies: &'static [Tally],
-    /// What is searched by default, where the opening run is too large for a search.
-    pub small: Option<Small>,
-    /// How much of a run is measured under each seed, unless a person says otherwise.
-    pub measure: Length,
-    /// Metrics of one quantity, by their keys.
-    pub families: &'static [&'static [&'static str]],
-    /// Closed forms that metrics are laid beside.
-    pub formulas: &'static [Formula],
+    spec: Spec,
+    /// The parameters that the page lists: all but the hidden ones.
+    pub listed_params: &'static [Param],
     /// The version of the model.
     pub version: u32,
-    /// Size, faults and mistakes.
-    pub coverage: Coverage,
-    /// See [`Lab::UNSEARCHED`].
-    pub unsearched: &'static [(&'static str, &'static str)],
     /// See [`Model::BUDGETS`](kernel::Model::BUDGETS).
     pub allowances: &'static [Allowance],
-    pub(crate) choice_budgets: Option<(&'static str, &'static [&'static str])>,
-    /// See [`Lab::PRESET_GROUPS`].
-    pub preset_groups: &'static [(&'static str, &'static [&'static str])],
-    /// See [`Lab::ANSWERS`].
-    pub answers: &'static [(&'static str, &'static str)],
-    /// The parameters that the page lists: all but those of [`Lab::EDITED_PARAMS`].
-    pub listed_params: &'static [Param],
     /// See [`Model::MESSAGES`](kernel::Model::MESSAGES).
     pub has_messages: bool,
-    /// See [`Lab::PLAY`].
-    pub play: Play,
-    /// See [`Lab::USAGE`].
-    pub usage: Usage,
-    /// See [`Lab::FIRST_TRY`].
-    pub first_try: (&'static str, &'static str),
-    /// See [`Lab::FIRST_TRY_AFTER`].
-    pub first_try_after: Option<&'static str>,
-    /// See [`Lab::CHOICES`].
-    pub choices: &'static [(&'static str, &'static [&'static str])],
-    /// See [`Lab::ZEROS`].
-    pub zeros: &'static [(&'static str, &'static str)],
-    /// See [`Lab::DOCUMENT`].
-    pub document: Option<&'static str>,
-    /// See [`Lab::OWN_METRIC`].
-    pub own_metric: Option<&'static str>,
-    /// A split page has none. There the code is in a chunk.
-    pub(crate) judge: Option<TextJudge>,
-    scenario: Scenario,
     build: Build,
     searcher: Searcher,
     /// The code that `searcher` leads to, where it is loaded apart.
     search: Option<&'static Chunk<Searcher>>,
-    injected_fault: fn(&dyn Machine) -> Option<String>,
     concerns: fn(&dyn Machine, &str) -> bool,
     warning: fn(&dyn Machine, &str) -> Option<String>,
     pub(crate) explain_miss: fn(&dyn Machine, &str) -> Option<String>,
-    prices: &'static [(&'static str, &'static str)],
     pub(crate) is_over: fn(&dyn Machine) -> bool,
-    pub(crate) ordinary: fn(&dyn Machine) -> Vec<Option<ActionOffer>>,
+    pub(crate) menu: fn(&dyn Machine) -> Vec<ActionOffer>,
     summary: fn(&dyn Machine) -> String,
     speed: fn(&dyn Machine) -> Option<f64>,
     /// The lab's view, with the topic that a stop speaks of.
@@ -128,9 +62,6 @@ pub struct Entry {
     /// The stop of the story that stands for the lab.
     #[cfg(feature = "view")]
     pub poster: usize,
-    /// The field for the user's own value.
-    #[cfg(feature = "view")]
-    pub field: Option<crate::view::Field>,
     /// What stands below it on the tab *Play*.
     #[cfg(feature = "view")]
     pub below: fn(&dyn Machine, &crate::view::scene::Scene) -> Option<yew::Html>,
@@ -163,56 +94,42 @@ pub struct Entry {
     below_apart: Option<&'static Chunk<(Below, Texts)>>,
 }
 
+impl Deref for Entry {
+    type Target = Spec;
+
+    fn deref(&self) -> &Spec {
+        &self.spec
+    }
+}
+
 impl Entry {
     /// The entry of a lab.
     pub const fn of<L: Listed>() -> Entry {
+        let spec = L::SPEC;
+        let mut listed_params = spec.params;
+        while let [first @ .., Param { rank: Rank::Hidden, .. }] = listed_params {
+            listed_params = first;
+        }
+        let trials = if cfg!(target_arch = "wasm32") { &[] } else { spec.check.trials };
+        let judge = if cfg!(feature = "split") { None } else { spec.input.judge };
         Entry {
-            card: L::CARD,
-            params: L::PARAMS,
-            presets: L::PRESETS,
-            counterexamples: L::COUNTEREXAMPLES,
-            lesson: L::LESSON,
-            guide: L::GUIDE,
-            practice: L::PRACTICE,
-            questions: L::QUESTIONS,
-            choices: L::CHOICES,
-            zeros: L::ZEROS,
-            document: L::DOCUMENT,
-            own_metric: L::OWN_METRIC,
-            judge: if cfg!(feature = "split") { None } else { L::JUDGE },
-            scenario: L::SCENARIO,
-            trials: if cfg!(target_arch = "wasm32") { &[] } else { L::TRIALS },
-            counts: L::COUNTS,
-            intake: L::INTAKE,
-            grids: L::GRIDS,
-            tallies: L::TALLIES,
-            small: L::SMALL,
-            measure: L::MEASURE,
-            families: L::FAMILIES,
-            formulas: L::FORMULAS,
+            spec: Spec {
+                check: CheckSpec { trials, ..spec.check },
+                input: InputSpec { judge, ..spec.input },
+                ..spec
+            },
+            listed_params,
             version: L::VERSION,
-            coverage: L::COVERAGE,
-            unsearched: L::UNSEARCHED,
             allowances: L::BUDGETS,
-            choice_budgets: L::CHOICE_BUDGETS,
-            preset_groups: L::PRESET_GROUPS,
-            answers: L::ANSWERS,
-            listed_params: L::PARAMS.split_at(L::PARAMS.len() - L::EDITED_PARAMS).0,
             has_messages: L::MESSAGES,
-            play: L::PLAY,
-            usage: L::USAGE,
-            first_try: L::FIRST_TRY,
-            first_try_after: L::FIRST_TRY_AFTER,
             build: build::<L>,
             searcher: World::<L>::SEARCHER,
             search: None,
-            injected_fault: injected_fault::<L>,
             concerns: concerns::<L>,
             warning: warning::<L>,
             explain_miss: explain_miss::<L>,
-            prices: L::PRICES,
             is_over: is_over::<L>,
-            ordinary: crate::guide::ordinary::<L>,
+            menu: menu::<L>,
             summary: summary::<L>,
             speed: speed::<L>,
             #[cfg(feature = "view")]
@@ -221,8 +138,6 @@ impl Entry {
             colours: L::COLOURS,
             #[cfg(feature = "view")]
             poster: L::POSTER,
-            #[cfg(feature = "view")]
-            field: L::FIELD,
             #[cfg(feature = "view")]
             below: crate::view::lab_view::below::<L>,
             #[cfg(feature = "view")]
@@ -267,9 +182,10 @@ impl Entry {
     #[cfg(feature = "split")]
     pub const fn with_below(self, below: &'static Chunk<(Below, Texts)>) -> Entry {
         let Texts { lesson, interview, systems } = Texts::NONE;
-        let guide = Guide { interview, systems, ..self.guide };
+        let spec =
+            Spec { lesson, guide: Guide { interview, systems, ..self.spec.guide }, ..self.spec };
         let below_apart = Some(below);
-        Entry { below: |_, _| None, space_time: None, below_apart, lesson, guide, ..self }
+        Entry { below: |_, _| None, space_time: None, below_apart, spec, ..self }
     }
 
     /// The texts of the lesson. A split page has them once it has what stands below the picture.
@@ -317,13 +233,14 @@ impl Entry {
         for (param, value) in self.params.iter().zip(&recipe.params) {
             let (low, high) = param.range.bounds();
             if !(low..=high).contains(value) {
-                return Err(Unbuildable::OutOfRange(*param, *value));
+                return Err(Unbuildable::OutOfRange(param, *value));
             }
         }
-        if let Some(second) = Second::chosen(self, &recipe.params) {
-            return (second.build)(recipe).map_err(Unbuildable::Refused);
+        if let Some(driver) = self.play.driver.filter(|_| self.is_by_hand(&recipe.params)) {
+            return (driver.build)(recipe).map_err(Unbuildable::Refused);
         }
-        let document = self.document.zip(recipe.data).and_then(|(key, it)| document::data(key, it));
+        let document =
+            self.input.document.zip(recipe.data).and_then(|(key, it)| document::data(key, it));
         let data = match recipe.data {
             None => None,
             Some(digest) => match document.as_ref().or(data).filter(|data| data.digest == digest) {
@@ -332,16 +249,6 @@ impl Entry {
             },
         };
         (self.build)(recipe, data, self.searcher)
-    }
-
-    /// The workload and the faults: see [`Lab::SCENARIO`].
-    pub fn scenario(&self) -> Scenario {
-        self.scenario
-    }
-
-    /// What *Break it* does here, as an action in text form.
-    pub fn injected_fault(&self, machine: &dyn Machine) -> Option<String> {
-        (self.injected_fault)(machine)
     }
 
     /// Whether a law is worth listing for this machine: see [`Lab::concerns`].
@@ -363,9 +270,9 @@ impl Entry {
         (self.warning)(machine, law)
     }
 
-    /// What a search says that has seen this situation: see [`Lab::PRICES`].
+    /// What a search says that has seen this situation: see [`Price`](crate::check::Price).
     pub fn price(&self, law: &str) -> Option<&'static str> {
-        self.prices.iter().find(|price| price.0 == law).map(|price| price.1)
+        self.check.prices.iter().find(|price| price.situation == law).map(|price| price.text)
     }
 
     /// Whether only steps are left that change nothing, and no user action: see [`Lab::is_over`].
@@ -388,22 +295,22 @@ impl Entry {
     /// How much of a recipe's run is measured: up to its own stop, where it has one.
     pub fn length(&self, recipe: &Recipe) -> Length {
         if recipe.stop == Stop::default() {
-            return self.measure;
+            return self.measure.length;
         }
         let Stop { at, steps } = recipe.stop;
-        let fits = Time::ZERO + self.measure.warm_up < at;
-        let warm_up = if fits { self.measure.warm_up } else { Span::ZERO };
+        let fits = Time::ZERO + self.measure.length.warm_up < at;
+        let warm_up = if fits { self.measure.length.warm_up } else { Span::ZERO };
         Length { warm_up, stop: Stop { at, steps: steps.min(Plan::STEPS) } }
     }
 
     /// The metrics that are drawn together with one, by their keys, itself among them.
     pub fn family_of(&self, metric: &str) -> Option<&'static [&'static str]> {
-        self.families.iter().copied().find(|family| family.contains(&metric))
+        self.measure.families.iter().copied().find(|family| family.contains(&metric))
     }
 
     /// The closed forms of a metric, by its key.
     pub fn formulas_of(&self, metric: &str) -> impl Iterator<Item = &'static Formula> {
-        self.formulas.iter().filter(move |formula| formula.metric == metric)
+        self.measure.formulas.iter().filter(move |formula| formula.metric == metric)
     }
 }
 
@@ -416,14 +323,17 @@ fn build<L: Lab>(
     Ok(Box::new(World::searched_by(model, recipe.seed, recipe.fault_rates, searcher)))
 }
 
-fn injected_fault<L: Lab>(machine: &dyn Machine) -> Option<String> {
-    let frame = World::<L>::frame(machine, machine.now())?;
-    let action = frame.model.injected_fault(frame.state)?;
-    Some(frame.model.write_action(&action))
+fn menu<L: Lab>(machine: &dyn Machine) -> Vec<ActionOffer> {
+    crate::play::menu::<L>(machine)
+        .or_else(|| (const { L::SPEC.play.driver }?.menu)(machine))
+        .unwrap_or_default()
 }
 
 fn concerns<L: Lab>(machine: &dyn Machine, law: &str) -> bool {
-    World::<L>::frame(machine, machine.now()).is_none_or(|frame| frame.model.concerns(law))
+    match World::<L>::frame(machine, machine.now()) {
+        Some(frame) => frame.model.concerns(law),
+        None => const { L::SPEC.play.driver }.is_none_or(|driver| (driver.concerns)(machine, law)),
+    }
 }
 
 fn explain_miss<L: Lab>(machine: &dyn Machine, figure: &str) -> Option<String> {
@@ -432,8 +342,10 @@ fn explain_miss<L: Lab>(machine: &dyn Machine, figure: &str) -> Option<String> {
 }
 
 fn warning<L: Lab>(machine: &dyn Machine, law: &str) -> Option<String> {
-    let frame = World::<L>::frame(machine, machine.now())?;
-    frame.model.warning(frame.state, law)
+    match World::<L>::frame(machine, machine.now()) {
+        Some(frame) => frame.model.warning(frame.state, law),
+        None => (const { L::SPEC.play.driver }?.warning)(machine, law),
+    }
 }
 
 fn is_over<L: Lab>(machine: &dyn Machine) -> bool {
@@ -443,7 +355,7 @@ fn is_over<L: Lab>(machine: &dyn Machine) -> bool {
 fn summary<L: Lab>(machine: &dyn Machine) -> String {
     World::<L>::frame(machine, machine.now())
         .map(|frame| frame.model.summary(frame.state))
-        .or_else(|| (const { L::USAGE.second() }?.summary)(machine))
+        .or_else(|| (const { L::SPEC.play.driver }?.summary)(machine))
         .unwrap_or_default()
 }
 

@@ -4,17 +4,13 @@
 //! somebody wants the lab.
 
 use crate::chunk::{Chunk, Missing};
-use crate::{Card, Entry, Lab, Role};
+use crate::{Card, Entry, Lab};
 
 /// A lab of the list.
 #[derive(Clone, Copy)]
 pub struct Listing {
     /// Name, question, chapter.
     pub card: Card,
-    /// What its small picture shows, in a line; it may be empty.
-    pub picture: &'static str,
-    /// See [`Lab::ROLES`].
-    pub roles: &'static [Role],
     /// All the rest.
     rest: &'static Chunk<&'static Entry>,
 }
@@ -22,7 +18,7 @@ pub struct Listing {
 impl Listing {
     /// The listing of a lab whose entry is in this chunk.
     pub const fn of<L: Lab>(rest: &'static Chunk<&'static Entry>) -> Listing {
-        Listing { card: L::CARD, picture: L::PICTURE, roles: L::ROLES, rest }
+        Listing { card: L::SPEC.card, rest }
     }
 
     /// All of the lab, where it is here already.
@@ -60,13 +56,13 @@ macro_rules! chapter {
 
         /// Each lab's slug, and its search words.
         pub const SEARCH_WORDS: &[(&str, &str)] =
-            &[$($(#[$only])* (<$folder::$model as $crate::Lab>::CARD.slug, $words)),+];
+            &[$($(#[$only])* (<$folder::$model as $crate::Lab>::SPEC.card.slug, $words)),+];
 
         /// The labs' stories, for the gallery's search.
         pub mod stories {
             /// The sentences of each lab's story.
             pub const ALL: &[&[&str]] =
-                &[$($(#[$only])* $crate::lines!(<super::$folder::$model as $crate::Lab>::GUIDE.story)),+];
+                &[$($(#[$only])* $crate::lines!(<super::$folder::$model as $crate::Lab>::SPEC.guide.story)),+];
         }
 
         /// The labs, in the order of learning.

@@ -1,10 +1,31 @@
 //! Presets written as links. The compiler reads them, so a wrong parameter or value does not build.
 
-use crate::PinnedTrace;
 use kernel::{Param, Range};
 
-/// Defines `PRESETS` and `COUNTEREXAMPLES` for a list of parameters. Each line has key, label, link and note. User
-/// actions stand in the link as `cues`, or after the note as [`Preset::inputs`](crate::Preset::inputs).
+/// A named recipe.
+#[derive(Clone, Copy, Debug)]
+pub struct Preset {
+    /// In links and on the command line, in kebab-case.
+    pub key: &'static str,
+    /// What its button says.
+    pub label: &'static str,
+    /// Its heading in a long list of presets; empty in a short one.
+    pub group: &'static str,
+    /// What to look at, in one sentence.
+    pub note: &'static str,
+    /// The parameters that are not at their defaults.
+    pub params: &'static [(&'static str, i64)],
+    /// The seed.
+    pub seed: u64,
+    /// User actions: (step, microseconds, action in text form).
+    pub inputs: &'static [(u64, u64, &'static str)],
+    /// Or else recorded inputs as a link has them. Only these can act on messages and timers, as a counterexample does.
+    pub cues: &'static str,
+}
+
+/// Defines `PRESETS` for a list of parameters. Each line has key, label, link and note. User actions stand in the link
+/// as `cues`, or after the note as [`Preset::inputs`]. A heading in brackets begins a group. The first preset is that of
+/// an empty link, so its heading may come again in the place where the page should list that group.
 ///
 /// ```
 /// kernel::params! {
@@ -14,36 +35,35 @@ use kernel::{Param, Range};
 ///     }
 /// }
 /// lab_kit::presets! { Farm::PARAMS;
+///     ["Sizes"]
 ///     "three", "Three servers", "servers=3&seed=1f", "All servers run.";
+///     ["Faults"]
 ///     "crash", "A crash", "cues=3A1", "One server crashes.";
 /// }
 /// assert_eq!((PRESETS[0].params, PRESETS[0].seed), (&[("servers", 3)][..], 31));
-/// let [trace] = COUNTEREXAMPLES else { panic!() };
-/// assert_eq!((trace.preset, trace.inputs), ("crash", "3A1"));
+/// assert_eq!((PRESETS[1].group, PRESETS[1].cues), ("Faults", "3A1"));
 /// ```
 #[macro_export]
 macro_rules! presets {
     (@inputs) => { &[] };
     (@inputs $inputs:expr) => { $inputs };
-    ($params:expr; $($key:expr, $label:expr, $link:expr, $note:expr $(, $inputs:expr)?;)+) => {
+    ($params:expr; $([$group:literal] $($key:literal, $label:expr, $link:expr, $note:expr $(, $inputs:expr)?;)+)+) => {
         /// Named recipes; the first is that of an empty link.
-        pub const PRESETS: &[$crate::Preset] = &[$($crate::Preset {
+        pub const PRESETS: &[$crate::Preset] = &[$($($crate::Preset {
             key: $key,
             label: $label,
+            group: $group,
             note: $note,
             params: &const {
                 $crate::preset::turned::<{ $crate::preset::count($link) }>($params, $link)
             },
             seed: $crate::preset::seed($link),
             inputs: $crate::presets!(@inputs $($inputs)?),
-        }),+];
-
-        /// The user actions of those whose link has any.
-        #[allow(dead_code)]
-        pub const COUNTEREXAMPLES: &[$crate::PinnedTrace] = &const {
-            const COUNT: usize = $(!$crate::preset::inputs($link).is_empty() as usize +)+ 0;
-            $crate::preset::ways::<COUNT>(&[$(($key, $link)),+])
-        };
+            cues: $crate::preset::cues($link),
+        },)+)+];
+    };
+    ($params:expr; $($key:literal, $label:expr, $link:expr, $note:expr $(, $inputs:expr)?;)+) => {
+        $crate::presets! { $params; [""] $($key, $label, $link, $note $(, $inputs)?;)+ }
     };
 }
 
@@ -129,19 +149,6 @@ pub const fn seed(link: &str) -> u64 {
 }
 
 /// A link's recorded inputs.
-pub const fn inputs(link: &str) -> &str {
+pub const fn cues(link: &str) -> &str {
     value_of(link, "cues", "")
-}
-
-/// The counterexamples of those presets whose links have recorded inputs.
-pub const fn ways<const N: usize>(mut links: &[(&'static str, &'static str)]) -> [PinnedTrace; N] {
-    let (mut ways, mut nth) = ([PinnedTrace { preset: "", inputs: "" }; N], 0);
-    while let [(preset, link), rest @ ..] = links {
-        if !inputs(link).is_empty() {
-            ways[nth] = PinnedTrace { preset, inputs: inputs(link) };
-            nth += 1;
-        }
-        links = rest;
-    }
-    ways
 }

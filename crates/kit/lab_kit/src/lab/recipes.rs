@@ -12,7 +12,7 @@ impl Entry {
     /// The parameter values of a command without preset or link: the defaults, without mistakes that only old links
     /// need.
     pub fn corrected_defaults(&self) -> Vec<i64> {
-        let correction = |key| self.coverage.corrections.iter().find(|it| it.0 == key);
+        let correction = |key| self.check.coverage.corrections.iter().find(|it| it.0 == key);
         self.params
             .iter()
             .map(|param| correction(param.key).map_or(param.default, |it| it.1))
@@ -41,7 +41,7 @@ impl Entry {
             match (self.params.iter().position(|param| param.key == key), key) {
                 (Some(at), _) => recipe.params[at] = more.params[at],
                 (None, "seed") => recipe.seed = more.seed,
-                (None, _) if self.document == Some(key) => recipe.data = more.data,
+                (None, _) if self.input.document == Some(key) => recipe.data = more.data,
                 (None, "nature") => recipe.fault_rates = more.fault_rates,
                 (None, "stop") => recipe.stop = more.stop,
                 (None, "cues") => recipe.inputs = more.inputs,
@@ -80,12 +80,9 @@ impl Entry {
             user_action: kernel::UserAction::Say((*action).into()),
             picks: Vec::new(),
         };
-        let pinned = self.counterexamples.iter().find(|it| it.preset == preset.key);
-        let inputs = match pinned {
-            Some(it) => {
-                link::inputs(it.inputs).unwrap_or_else(|why| panic!("{}: {why}", it.preset))
-            }
-            None => preset.inputs.iter().map(input).collect(),
+        let inputs = match preset.cues {
+            "" => preset.inputs.iter().map(input).collect(),
+            cues => link::inputs(cues).unwrap_or_else(|why| panic!("{}: {why}", preset.key)),
         };
         Recipe { params, seed: preset.seed, inputs, ..Recipe::default() }
     }

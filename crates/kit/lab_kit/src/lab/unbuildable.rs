@@ -14,7 +14,7 @@ pub enum Unbuildable {
         wanted: usize,
     },
     /// A parameter is out of its range.
-    OutOfRange(Param, i64),
+    OutOfRange(&'static Param, i64),
     /// The recipe names data that are not loaded.
     DataMissing(u64),
     /// The parameters do not go together.

@@ -1,5 +1,6 @@
 //! Helpers for a lab's unit tests.
 
+pub mod play;
 mod sample;
 mod transcript;
 
@@ -40,7 +41,7 @@ impl<L: Listed> Driver<L> {
     pub fn turned(&self, scene: &str, params: &[(&str, i64)]) -> Recipe {
         let mut recipe = self.recipe(scene);
         for (key, value) in params {
-            recipe.params[L::PARAMS.iter().position(|param| param.key == *key).expect(key)] =
+            recipe.params[L::SPEC.params.iter().position(|param| param.key == *key).expect(key)] =
                 *value;
         }
         recipe
@@ -89,7 +90,7 @@ impl<L: Listed> Driver<L> {
 
     /// The recorded inputs of the presets hold nothing back: at each, whatever was due has happened.
     pub fn assert_inputs_in_time(&self) {
-        for preset in L::PRESETS.iter().filter(|preset| !preset.inputs.is_empty()) {
+        for preset in L::SPEC.presets.iter().filter(|preset| !preset.inputs.is_empty()) {
             let mut run = self.run(self.recipe(preset.key));
             for input in run.recipe().inputs.clone() {
                 run.advance(Time::END, input.step - 1 - run.playhead().step);
@@ -101,7 +102,7 @@ impl<L: Listed> Driver<L> {
 
     /// Each shortest counterexample among the trials breaks its own law and no other.
     pub fn assert_one_law_each(&self) {
-        for trial in L::TRIALS {
+        for trial in L::SPEC.check.trials {
             if let Trial::Shortest(scene, _, law, steps, _) = *trial {
                 let mut run = self.run(self.recipe(scene));
                 run.advance(Time::END, steps);
@@ -121,7 +122,7 @@ impl<L: Listed> Driver<L> {
             run.finish().values
         };
         let measured: Vec<_> = (0..runs).map(measure).collect();
-        for formula in L::FORMULAS {
+        for formula in L::SPEC.measure.formulas {
             let (Ok(theory), key) = (formula.of(start.recipe()), formula.metric) else { continue };
             let at = start.machine().metrics().iter().position(|it| it.key == key).expect(key);
             let mean = measured.iter().filter_map(|values| values[at]).sum::<f64>() / runs as f64;

@@ -20,7 +20,6 @@
 use super::Driver;
 use crate::article::figure::Moment;
 use crate::guide::{Go, has, told};
-use crate::steps::Steps;
 use crate::{Entry, Listed, golden};
 use kernel::{Run, Span, Time, UserAction, Verdict};
 
@@ -78,7 +77,7 @@ impl Scenario {
             "Events" => return Ok(events(run)),
             "Waiting" => return Ok(waiting(run)),
             "Sentence" => {
-                let outcome = Steps::of(lab).and_then(|steps| (steps.outcome)(run.machine()));
+                let outcome = lab.steps().and_then(|steps| (steps.outcome)(run.machine()));
                 return Ok(vec![outcome.filter(|it| it.is_final).ok_or("no result yet")?.text]);
             }
             "Try" => {

@@ -2,7 +2,6 @@
 
 use crate::Lab;
 use crate::chunk::Chunk;
-use crate::view::field::Field;
 use crate::view::scene::Scene;
 use crate::view::side::Side;
 use crate::view::space_time::{SPACE_TIME, SpaceTime};
@@ -30,9 +29,6 @@ pub trait View: Lab {
 
     /// The stop of the story whose picture stands for the lab, counted from 1: on its card, and in previews.
     const POSTER: usize = 1;
-
-    /// The field for a reader's own key, id or query, which the tab *Play* has beside the picture.
-    const FIELD: Option<Field> = None;
 
     /// Whether [`View::stage`] places its [`legend`] itself.
     const PLACES_LEGEND: bool = false;
@@ -86,7 +82,7 @@ pub trait View: Lab {
         None
     }
 
-    /// [`Lab::JUDGE`] as a chunk, for the table of a class.
+    /// [`InputSpec::judge`](crate::InputSpec::judge) as a chunk, for the table of a class.
     fn judge() -> Option<&'static Chunk<crate::guide::TextJudge>> {
         None
     }
@@ -109,7 +105,7 @@ pub(crate) fn stage<L: View>(machine: &dyn Machine, scene: &Scene, topic: Option
     let picture = match (World::<L>::frame(machine, scene.now), topic) {
         (Some(frame), Some(topic)) => L::topic(&frame, scene, topic),
         (Some(frame), None) => L::stage(&frame, scene),
-        (None, _) => const { L::USAGE.second() }
+        (None, _) => const { L::SPEC.play.driver }
             .and_then(|it| (it.stage)(machine, scene))
             .unwrap_or_default(),
     };

@@ -1,7 +1,6 @@
 //! Pictures: a lab's [`View`], and the parts that all views share.
 
 pub mod drag;
-mod field;
 pub(crate) mod lab_view;
 pub mod lazy;
 pub mod lesson;
@@ -13,6 +12,5 @@ pub mod space_time;
 pub mod stage;
 pub mod workspace;
 
-pub use field::Field;
 pub use lab_view::{Below, Legend, LegendProps, View, legend};
 pub use scene::{Callbacks, Scene};

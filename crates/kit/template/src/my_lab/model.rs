@@ -13,6 +13,8 @@ kernel::params! {
         major timeout: Span = 1_500, Linear(300, 3_000), "Timeout", "ms";
         /// Whether the server ignores a payment that it has already charged.
         major deduplicate: bool = 1, Switch, "Deduplicate";
+        /// Whether the client waits for you before each payment.
+        hidden by_hand: bool = 0, Switch, "By hand";
     }
 }
 
@@ -33,12 +35,15 @@ kernel::worded! {
     /// What a user does.
     pub enum Action: Aim {
         Resend = Aim::at(CLIENT), "Resend a payment";
+        Pay = Aim::at(CLIENT), "Pay";
     }
 }
 
 kernel::worded! {
     /// What the log says.
     pub enum Fact: Sense {
+        Asked { id: u8 } = Sense::PLAIN, "you make payment {id}";
+        Resent { id: u8 } = Sense::PLAIN, "the client resends payment {id}";
         Sent { id: u8 } = Sense::PLAIN, "the client sends payment {id}";
         Charged { id: u8 } = Sense::note(Tone::Ok, SERVER), "the server charges payment {id}";
         Ignored { id: u8 } = Sense::note(Tone::Wait, SERVER), "the server ignores duplicate {id}";
@@ -83,7 +88,7 @@ impl Model for MyLab {
     }
 
     fn start(&self) -> (State, Vec<(Span, Event)>) {
-        (State::default(), vec![(WIRE, Event::Send)])
+        (State::default(), if self.by_hand { Vec::new() } else { vec![(WIRE, Event::Send)] })
     }
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Self>) {
@@ -110,7 +115,7 @@ impl Model for MyLab {
             Event::Ack { id } if id > state.acknowledged => {
                 state.acknowledged = id;
                 cx.cancel(&Event::Send);
-                if id < self.payments {
+                if id < self.payments && !self.by_hand {
                     cx.after(WIRE, Event::Send);
                 }
             }
@@ -118,18 +123,29 @@ impl Model for MyLab {
         }
     }
 
-    fn on_action(&self, state: &mut State, Action::Resend: Action, cx: &mut Cx<'_, Self>) {
-        let id = state.acknowledged.max(1);
-        state.sent.0 += 1;
-        cx.tell(Fact::Sent { id });
-        cx.after(Span::millis(300), Event::Pay { id });
+    fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
+        match action {
+            Action::Pay => {
+                cx.tell(Fact::Asked { id: state.acknowledged + 1 });
+                cx.cancel(&Event::Send);
+                self.on_event(state, Event::Send, cx);
+            }
+            Action::Resend => {
+                let id = state.acknowledged.max(1);
+                state.sent.0 += 1;
+                cx.tell(Fact::Resent { id });
+                cx.after(Span::millis(300), Event::Pay { id });
+            }
+        }
     }
 
     /// What a search may do, besides losing and duplicating messages.
     fn actions(&self, _: &State, _: &mut Vec<Action>) {}
 
-    fn by_hand(&self, _: &State, out: &mut Vec<Action>) {
-        out.push(Action::Resend);
+    /// What only a user may do.
+    fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
+        out.extend((self.by_hand && state.acknowledged < self.payments).then_some(Action::Pay));
+        out.extend((!self.by_hand || state.acknowledged > 0).then_some(Action::Resend));
     }
 
     fn figures(&self, state: &State) -> Vec<Figure> {

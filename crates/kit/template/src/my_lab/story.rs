@@ -2,11 +2,11 @@
 
 use super::lesson;
 use super::model::{DONE, ONCE};
-use lab_kit::guide::Go::{From, InjectedFault, Judged, Lose, Rest, Said, Skip, Touch};
+use lab_kit::guide::Go::{From, InjectFault, Judged, Lose, Rest, Said, Skip, Touch};
 use lab_kit::guide::Goal::{AtMost, Break, Keep, See};
 use lab_kit::guide::Look::{Figure, Law, Named};
 use lab_kit::guide::{
-    Challenge, Evidence, Gesture, Guess, Guide, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
 
 const GESTURE: Gesture =
@@ -34,18 +34,10 @@ pub const TRIES: &[Stop] = &[Stop::new(
     "The timeout is shorter than a round trip. Watch the client send every payment twice.",
 )];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &["A short timeout"],
-    &[
-        ("Charge twice", &[]),
-        ("Charge once", &[]),
-        ("No needless resend", &["At most 4 requests are sent"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "twice",
+        title: "Charge twice",
         ask: "Lose one message so that a payment is charged twice.",
         task: Task {
             from: "careless",
@@ -54,16 +46,19 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Can a short timeout alone cause a second charge?",
             scene: "careless&timeout=500",
             yes: Break(ONCE),
+            why: "The client resends before the acknowledgement arrives, and the server charges each copy.",
         }),
         hint: "Wait until the server has charged.",
         why: "Without the acknowledgement, the client must resend.",
     },
     Challenge {
         key: "once",
+        title: "Charge once",
         ask: "The client is impatient. Change the server so that no payment is charged twice.",
         task: Task {
             from: "careless&timeout=500",
@@ -72,12 +67,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Each payment has an id.",
         why: "The server recognises a resend by its id.",
     },
     Challenge {
         key: "frugal",
+        title: "No needless resend",
         ask: "Make four payments with four requests.",
         task: Task {
             from: "careful&timeout=500",
@@ -86,17 +83,18 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &["At most 4 requests are sent"],
         guess: None,
         hint: "A message takes 400 ms.",
         why: "The acknowledgement arrives before the timeout.",
     },
 ];
 
-pub const SCENARIO: Scenario = Scenario::new("payments", &[Work::Seen(DONE)]);
-
-/// *Play* ticks a law only once the run has done what the law speaks of.
-pub const PLAY: Play =
-    Play { preset: "careful", param: "deduplicate", tested_by: &[(ONCE, &[Evidence::Seen(DONE)])] };
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &["A short timeout"],
+    scenario: Scenario::new("payments", &[Work::Seen(DONE)]),
+    ..Practice::NONE
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
@@ -108,7 +106,7 @@ pub const GUIDE: Guide = Guide {
         say: "The server knows the id, and ignores the duplicate.",
         offer: "Try it without deduplication",
         without: Stop::new(
-            &[From("careless"), Said("charges"), InjectedFault, Judged(ONCE)],
+            &[From("careless"), Said("charges"), InjectFault, Judged(ONCE)],
             Law(ONCE),
             "The resend is charged too.",
         ),

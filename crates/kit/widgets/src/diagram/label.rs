@@ -1,5 +1,6 @@
 //! Words in a picture.
 
+use super::text::{abbreviate, em};
 use super::{Colour, drawable};
 use crate::circle::Place;
 use crate::tag;
@@ -130,23 +131,21 @@ impl Label {
         Label { room: Some((width, lines.max(1))), ..self }
     }
 
+    /// A user's text as this label could show it within a width, and unlike any of the `others`: see [`abbreviate`].
+    pub fn abbreviated(&self, others: &[&str], width: f64) -> String {
+        abbreviate(&self.text, others, |short| self.measure(short) <= width)
+    }
+
     /// Its width in one line. A picture cannot measure its letters, so this is that of a wide font.
     pub fn width(&self) -> f64 {
         self.measure(&self.text)
     }
 
     fn measure(&self, text: &str) -> f64 {
-        let em = |letter: char| match letter {
-            _ if !letter.is_ascii() && !letter.is_alphabetic() => 0.84,
-            _ if self.is_mono => 0.61,
-            'i' | 'j' | 'l' | 'I' | ' ' | '.' | ',' | ':' | ';' | '\'' => 0.31,
-            'f' | 'r' | 't' | '-' | '(' | ')' | '[' | ']' | '/' | '!' => 0.4,
-            'm' | 'w' | 'M' | 'W' | '%' => 0.93,
-            'A'..='Z' => 0.7,
-            _ => 0.62,
-        };
         let weight = if self.is_bold && !self.is_mono { 1.13 } else { 1.0 };
-        text.chars().map(em).sum::<f64>() * weight * self.size.units()
+        text.chars().map(|letter| em(letter, self.is_mono)).sum::<f64>()
+            * weight
+            * self.size.units()
     }
 
     /// Its lines.

@@ -37,6 +37,7 @@ mod label;
 mod marks;
 mod rect;
 mod rows;
+pub mod text;
 mod tile;
 mod time;
 

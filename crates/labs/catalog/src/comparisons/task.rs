@@ -4,8 +4,7 @@ use kernel::decimal::{fixed, significant, thousands};
 use kernel::sweep::Distribution;
 use kernel::{Caps, Recipe};
 use lab_kit::Entry;
-use lab_kit::check::findings::End;
-use lab_kit::check::findings::Order;
+use lab_kit::check::findings::{End, Order};
 use lab_kit::check::grid::{Judged, Outcome};
 use lab_kit::check::job::Job;
 use lab_kit::check::tally::WorkOrder;
@@ -134,7 +133,7 @@ fn mean(
     digits: u32,
 ) -> Result<Found, String> {
     let recipe = entry.begin(scene)?;
-    if let Some((_, count)) = entry.counts.iter().find(|count| count.0 == metric) {
+    if let Some((_, count)) = entry.check.counts.iter().find(|count| count.0 == metric) {
         return Ok(Found::Mean { mean: count(&recipe.params)?, margin: 0.0, digits, unit: "" });
     }
     let under = |seed| measure(entry, &Recipe { seed, ..recipe.clone() }, metric);
@@ -149,8 +148,12 @@ fn mean(
 }
 
 fn states(entry: &'static Entry, key: &str, nth: usize) -> Result<Found, String> {
-    let tally =
-        entry.tallies.iter().find(|tally| tally.key == key).ok_or("there is no such tally")?;
+    let tally = entry
+        .check
+        .tallies
+        .iter()
+        .find(|tally| tally.key == key)
+        .ok_or("there is no such tally")?;
     let published = tally.published.get(nth).ok_or("there is no such count")?;
     let row = tally.rows.values.iter().position(|value| *value == published.setting);
     let work_order = WorkOrder { row: row.ok_or("the count is of no row")?, symmetry: false };
@@ -170,7 +173,8 @@ fn states(entry: &'static Entry, key: &str, nth: usize) -> Result<Found, String>
 }
 
 fn cells(entry: &'static Entry, key: &str) -> Result<Found, String> {
-    let grid = entry.grids.iter().find(|grid| grid.key == key).ok_or("there is no such grid")?;
+    let grid =
+        entry.check.grids.iter().find(|grid| grid.key == key).ok_or("there is no such grid")?;
     let mut cells = Vec::new();
     for cell in 0..grid.cells() {
         let order =

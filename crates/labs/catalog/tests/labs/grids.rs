@@ -12,7 +12,7 @@ tests! {
 /// The cells of the lab's own grid are searched as its tests search them.
 fn a_cell_of_the_blocking_queue_is_judged() {
     let entry = labs::find("blocking-queue").expect("the lab is in the list");
-    let grid = &entry.grids[0];
+    let grid = &entry.check.grids[0];
     let judge = |cell: usize| {
         let order = grid.order(entry, cell, 1_000).expect("the cell makes a machine");
         let mut job = labs::search::begin(&order, None).expect("it can be searched");
@@ -31,8 +31,8 @@ fn no_quorums_are_fresh_and_available_under_a_partition() {
     let lab = labs::find("replicated-store").expect("the lab is in the list");
     let expected =
         ["--+ -++ +++", "+++ --- ---  +++ +++ ---", "+-- +-- +--  ++- ++- ++-", "--- --+ -++"];
-    assert_eq!(lab.grids.len(), expected.len());
-    for (grid, expected) in lab.grids.iter().zip(expected) {
+    assert_eq!(lab.check.grids.len(), expected.len());
+    for (grid, expected) in lab.check.grids.iter().zip(expected) {
         let Ok(Found::Cells(cells, _)) = computed(lab, Task::Grid(grid.key)) else { panic!() };
         let signs = cells.iter().map(|judged| match judged {
             Judged::Holds(_) => '+',

@@ -88,16 +88,9 @@ fn guides_are_complete(entry: &'static Entry) -> Vec<Result<(), String>> {
     let guide = &entry.guide;
     let is_short = |stop: &Stop| stop.say.chars().count() <= 170;
     let is_preset = |key: &&str| entry.presets.iter().any(|preset| preset.key == *key);
-    let is_answered =
-        |it: &Challenge| it.guess.is_some() == entry.answers.iter().any(|(key, _)| *key == it.key);
-    let mut grouped: Vec<_> = entry.preset_groups.iter().flat_map(|group| group.1).collect();
-    let mut keys: Vec<_> = entry.presets.iter().map(|preset| &preset.key).collect();
-    grouped.sort();
-    keys.sort();
-    let is_grouped = grouped == keys || grouped.is_empty() && keys.len() <= 8;
+    let ungrouped = entry.presets.iter().filter(|preset| preset.group.is_empty()).count();
     vec![
-        ensure(is_grouped, "each of more than eight presets is in one of `PRESET_GROUPS`"),
-        ensure(guide.challenges.iter().all(is_answered), "`ANSWERS` explains each guess"),
+        ensure(ungrouped <= 8, "more than eight presets have groups"),
         ensure((5..=8).contains(&guide.story.len()), "a story has five to eight stops"),
         ensure(guide.story.iter().all(is_short), "a stop says 170 letters at most"),
         ensure(!guide.ending.is_empty(), "a story has an ending"),
@@ -113,11 +106,11 @@ fn guides_are_complete(entry: &'static Entry) -> Vec<Result<(), String>> {
 
 fn practice_has_titles_and_goals_in_words(entry: &'static Entry) -> Vec<Result<(), String>> {
     let (guide, practice) = (&entry.guide, &entry.practice);
-    let titles = practice.tries.iter().chain(practice.challenges.iter().map(|it| &it.0));
-    let mut results = vec![
-        ensure(practice.tries.len() == guide.tries.len(), "each line of “Try this” has a title"),
-        ensure(practice.challenges.len() == guide.challenges.len(), "each challenge has a title"),
-    ];
+    let titles = practice.tries.iter().chain(guide.challenges.iter().map(|it| &it.title));
+    let mut results = vec![ensure(
+        practice.tries.len() == guide.tries.len(),
+        "each line of “Try this” has a title",
+    )];
     results.extend(titles.map(|title| {
         let is_short = (1..=36).contains(&title.chars().count()) && !title.ends_with('.');
         ensure(is_short, &format!("{title}: a title has at most 36 letters, and no full stop"))
@@ -125,7 +118,7 @@ fn practice_has_titles_and_goals_in_words(entry: &'static Entry) -> Vec<Result<(
     results.extend(guide.tries.iter().map(|Stop { say, .. }| {
         ensure(!say.starts_with("Choose "), &format!("{say}: the line has chosen its scene itself"))
     }));
-    for (challenge, (title, sentences)) in guide.challenges.iter().zip(practice.challenges) {
+    for challenge @ Challenge { title, goal_texts: sentences, .. } in guide.challenges {
         let bounds = Vec::from_iter(challenge.task.goals.iter().filter_map(|goal| match goal {
             Goal::AtMost(_, bound) | Goal::AtLeast(_, bound) => Some(*bound),
             _ => None,
@@ -168,7 +161,7 @@ fn break_it_breaks_a_law_or_says_what_protects_it(
             return Ok(());
         }
         run.advance(Time::END, 10);
-        let Some(action) = entry.injected_fault(run.machine()) else { return Ok(()) };
+        let Some(action) = entry.fault_action(run.machine()) else { return Ok(()) };
         run.take(UserAction::Say(action.into())).map_err(|why| why.to_string())?;
         run.advance(Time::END, 300);
         ensure(is_broken(&run), &format!("{}: no law breaks, and no shield applies", preset.key))
@@ -333,8 +326,7 @@ fn attempt(entry: &Entry, task: &Task<'_>, mut recipe: Recipe, mut seed: u64) ->
         let offers = run.offers();
         let mut user_actions: Vec<_> =
             offers.actions.iter().map(|it| UserAction::Say(it.text.as_str().into())).collect();
-        user_actions
-            .extend(entry.injected_fault(run.machine()).map(|it| UserAction::Say(it.into())));
+        user_actions.extend(entry.fault_action(run.machine()).map(|it| UserAction::Say(it.into())));
         // An action that is on no menu is found if the task names all of it.
         user_actions.extend(task.may.iter().filter_map(|may| run.machine().resolve(may).ok()));
         for (at, event) in (0..).zip(&offers.events) {

@@ -8,7 +8,7 @@ tests! {
 /// The digests are those of the first release.
 fn released_digests_stay() {
     let digest = |lab, name, file: &str, sought| {
-        let intake = labs::find(lab).and_then(|entry| entry.intake).unwrap();
+        let intake = labs::find(lab).and_then(|entry| entry.input.intake).unwrap();
         intake.read(name, file.as_bytes(), sought).unwrap().digest
     };
     for (lab, name, file, released) in [
@@ -52,7 +52,7 @@ fn released_digests_stay() {
 
 fn a_link_finds_its_file_in_an_encoding_that_is_not_detected() {
     let digest = |lab, bytes: &[u8], sought| {
-        let intake = labs::find(lab).and_then(|entry| entry.intake).unwrap();
+        let intake = labs::find(lab).and_then(|entry| entry.input.intake).unwrap();
         intake.read("a.csv", bytes, sought).ok().map(|data| data.digest)
     };
     let posts = "user,text\nZoë,Grüße\nBob,b\nAda,c\nEve,d\n";

@@ -67,7 +67,7 @@ fn how_it_works_has_a_live_figure_and_an_exercise(entry: &'static Entry) {
     let least = if labs::listed(entry.card.slug).is_some() { 200 } else { 50 };
     assert!(words(&how) >= least, "{} words", words(&how));
     // A lab whose system is the user's own text has no one run to show.
-    let picture = if entry.document.is_some() { "story" } else { "figure" };
+    let picture = if entry.input.document.is_some() { "story" } else { "figure" };
     assert!(how.children.iter().any(|it| it.name == picture), "it has a `{picture}`");
 }
 

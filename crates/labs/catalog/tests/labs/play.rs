@@ -3,13 +3,12 @@
 use kernel::{Kind, Range, Run, Span, Time, UserAction, Verdict};
 use lab_kit::Entry;
 use lab_kit::check::scope::mistakes;
-use lab_kit::guide::{Evidence, Look, Stop, told, verdict};
-use lab_kit::steps::Steps;
+use lab_kit::guide::{Look, Stop, verdict};
+use lab_kit::play::{Evidence, Tested};
 
 tests! {
     each_lab: the_opening_is_a_correct_system;
     each_lab: the_opening_can_be_followed_and_broken;
-    each_lab: the_moment_of_the_first_try_comes_soon;
     each_lab: the_main_param_turns_in_the_opening;
     each_lab: every_law_says_what_tests_it_and_some_run_does_that;
     each_lab: a_stop_points_only_at_a_law_that_was_tested;
@@ -23,15 +22,15 @@ const STEPS: u64 = 3_000;
 /// The labs without a speed of their own whose pictures are charts that grow. No label in them passes by.
 const CHARTS: [&str; 2] = ["index-pages", "websocket"];
 
-/// The run that *Play* opens on. `steps` tests that of a lab with a script or a second model, so here it is the script,
+/// The run that *Play* opens on. `steps` tests that of a lab with a script or a run by hand, so here it is the script,
 /// or else the first preset.
 pub fn opening(entry: &Entry) -> Run {
     entry.run(opening_key(entry)).unwrap()
 }
 
 fn opening_key(entry: &Entry) -> &'static str {
-    let steps = Steps::of(entry);
-    let first = steps.and_then(|it| it.second).map(|_| entry.presets[0].key);
+    let steps = entry.steps();
+    let first = steps.filter(|it| !it.by_hand_params.is_empty()).map(|_| entry.presets[0].key);
     steps.and_then(|it| it.script).or(first).unwrap_or(entry.play.preset)
 }
 
@@ -57,7 +56,7 @@ fn the_opening_is_a_correct_system(entry: &'static Entry) {
 
 fn the_opening_can_be_followed_and_broken(entry: &'static Entry) {
     let mut run = used_opening(entry);
-    let action = entry.injected_fault(run.machine()).expect("“Break it” has something to break");
+    let action = entry.fault_action(run.machine()).expect("“Break it” has something to break");
     assert!(run.machine().resolve(&action).is_ok(), "{action}");
     let is_by_events = entry.guide.paced.contains(&opening_key(entry));
     match entry.speed(run.machine()).filter(|_| !is_by_events) {
@@ -68,20 +67,6 @@ fn the_opening_can_be_followed_and_broken(entry: &'static Entry) {
         }
     };
     assert_eq!(run.log(3).len(), 3, "fewer than three things happen in its first ten seconds");
-}
-
-fn the_moment_of_the_first_try_comes_soon(entry: &'static Entry) {
-    let mut run = opening(entry);
-    if entry.waits_for_user(run.machine()) {
-        return entry.break_by_hand(&mut run).expect("“Break it” works at once");
-    }
-    while entry
-        .first_try_after
-        .is_some_and(|words| told(&run).iter().all(|it| !it.text.contains(words)))
-    {
-        assert!(run.step() && run.playhead().step < 200, "the log has no such line");
-    }
-    assert!(entry.injected_fault(run.machine()).is_some());
 }
 
 fn the_main_param_turns_in_the_opening(entry: &'static Entry) {
@@ -131,18 +116,18 @@ fn stops(entry: &'static Entry) -> impl Iterator<Item = (Stop, Run)> {
 fn every_law_says_what_tests_it_and_some_run_does_that(
     entry: &'static Entry,
 ) -> Vec<Result<(), String>> {
-    let (start, declared) = (opening(entry), entry.play.tested_by);
+    let (start, declared) = (opening(entry), entry.play.tested);
     let laws = start.laws();
     let is_situation =
         |name: &str| laws.iter().any(|it| it.name == name && it.kind == Kind::Sometimes);
     let mut failures = Vec::new();
     for law in laws.iter().filter(|law| law.kind == Kind::Always) {
-        if declared.iter().all(|(name, _)| *name != law.name) {
-            failures.push(format!("`tested_by` lacks “{}”", law.name));
+        if declared.iter().all(|tested| tested.law != law.name) {
+            failures.push(format!("`tested` lacks “{}”", law.name));
         }
     }
     let mut unmet = Vec::new();
-    for (name, evidence) in declared {
+    for Tested { law: name, by: evidence } in declared {
         if evidence.is_empty() || laws.iter().all(|law| law.name != *name) {
             failures.push(format!("“{name}” is no law, or has no evidence"));
         }

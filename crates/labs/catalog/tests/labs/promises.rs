@@ -53,15 +53,14 @@ fn break_it_can_be_pressed_throughout_every_opening_and_again(entry: &'static En
     let slug = entry.card.slug;
     let mut run = run(entry, entry.recipe(&entry.presets[0]));
     for step in 0..100 {
-        let action = entry.injected_fault(run.machine());
+        let action = entry.fault_action(run.machine());
         let is_taken = action.is_some_and(|action| run.machine().resolve(&action).is_ok());
         assert!(is_taken, "{slug} at step {step}");
         run.step();
     }
     // After one press no thread of the queue can ever run again.
     for press in 0..if slug == "blocking-queue" { 1 } else { 2 } {
-        let action =
-            entry.injected_fault(run.machine()).unwrap_or_else(|| panic!("{slug}: {press}"));
+        let action = entry.fault_action(run.machine()).unwrap_or_else(|| panic!("{slug}: {press}"));
         run.take(UserAction::Say(action.into())).unwrap_or_else(|why| panic!("{slug}: {why}"));
     }
 }

@@ -1,9 +1,11 @@
 //! What every lab in the list promises.
 
+use kernel::{
+    FaultRates, Kind, Machine, Rank, Recipe, RecordedInput, Run, Time, UserAction, Verdict,
+};
 use std::collections::BTreeSet;
 
 use kernel::sweep::Length;
-use kernel::{FaultRates, Kind, Machine, Recipe, RecordedInput, Run, Time, UserAction, Verdict};
 use lab_kit::check::Trial;
 use lab_kit::{Entry, article};
 
@@ -71,7 +73,7 @@ fn cards_are_complete_and_slugs_unique(entry: &'static Entry) {
     let namesakes = crate::runner::entries().filter(|lab| lab.card.slug == card.slug);
     assert_eq!(namesakes.count(), 1, "two labs are called {}", card.slug);
     assert!(card.question.ends_with('?'), "{}: {}", card.slug, card.question);
-    for text in [card.title, card.chapter, card.injected_fault] {
+    for text in [card.title, card.chapter] {
         assert!(!text.is_empty(), "{}", card.slug);
     }
     assert!(card.check.is_none_or(|check| check.ends_with('?')), "{}", card.slug);
@@ -87,7 +89,7 @@ fn a_slug_finds_its_lab_also_with_underscores() {
 
 fn params_are_well_made(entry: &'static Entry) {
     let slug = entry.card.slug;
-    let majors = entry.params.iter().filter(|param| param.major).count();
+    let majors = entry.params.iter().filter(|param| param.rank == Rank::Major).count();
     assert!(majors <= 5, "{slug} has {majors} parameters beside its stage: 5 at most");
     let mut keys = BTreeSet::from(kernel::link::KEYS);
     keys.extend(kernel::link::PAGE_KEYS.into_iter().chain(["tab", "question"]));
@@ -159,7 +161,7 @@ fn the_first_injected_fault_shows(entry: &'static Entry) {
     let recipe = opening(entry);
     let (mut whole, mut broken) = (run(entry, recipe.clone()), run(entry, recipe));
     let action =
-        entry.injected_fault(broken.machine()).unwrap_or_else(|| panic!("{slug}: no sabotage"));
+        entry.fault_action(broken.machine()).unwrap_or_else(|| panic!("{slug}: no sabotage"));
     broken.take(UserAction::Say(action.into())).unwrap_or_else(|why| panic!("{slug}: {why}"));
     whole.advance(Time::END, STEPS);
     broken.advance(Time::END, STEPS);
@@ -193,7 +195,7 @@ fn a_law_is_a_short_sentence_without_its_full_stop(entry: &'static Entry) {
 fn grids_are_well_made(entry: &'static Entry) {
     let slug = entry.card.slug;
     let mut keys = BTreeSet::new();
-    for grid in entry.grids {
+    for grid in entry.check.grids {
         let place = format!("{slug}: {}", grid.key);
         assert!(is_kebab(grid.key) && keys.insert(grid.key), "{place}");
         assert!(!grid.title.is_empty() && grid.claim.source.url.starts_with("https://"));
@@ -210,7 +212,7 @@ fn grids_are_well_made(entry: &'static Entry) {
 
 /// A tally names a parameter and settings of its lab, and what is published is of one of them.
 fn tallies_are_well_made(entry: &'static Entry) {
-    for tally in entry.tallies {
+    for tally in entry.check.tallies {
         let place = format!("{}: {}", entry.card.slug, tally.key);
         assert!(is_kebab(tally.key) && !tally.title.is_empty(), "{place}");
         assert!(entry.card.check.is_some(), "{place}: the lab is not searched");
@@ -299,7 +301,7 @@ fn menus_are_read_as_they_are_written(entry: &'static Entry) {
 
 /// Every measured run comes to an end, after its warm-up.
 fn measured_runs_are_bounded(entry: &'static Entry) {
-    let (slug, Length { warm_up, stop }) = (entry.card.slug, entry.measure);
+    let (slug, Length { warm_up, stop }) = (entry.card.slug, entry.measure.length);
     assert!((1..=MEASURED_STEPS_MAX).contains(&stop.steps), "{slug}: {} steps", stop.steps);
     assert!(Time::ZERO + warm_up < stop.at, "{slug} is still warming up when it stops");
 }
@@ -307,7 +309,7 @@ fn measured_runs_are_bounded(entry: &'static Entry) {
 /// Each formula gives a number or a sentence under every preset and with every parameter at its ends.
 fn formulas_give_a_number_or_say_why_not(entry: &'static Entry) {
     let metrics = run(entry, opening(entry)).machine().metrics();
-    for formula in entry.formulas {
+    for formula in entry.measure.formulas {
         let place = format!("{}: {} for {}", entry.card.slug, formula.name, formula.metric);
         assert!(metrics.iter().any(|metric| metric.key == formula.metric), "{place}");
         assert!(formula.name.starts_with(char::is_uppercase), "{place}");
@@ -335,7 +337,7 @@ fn formulas_give_a_number_or_say_why_not(entry: &'static Entry) {
 /// The parameters of every preset and of every trial of a mean, and each parameter alone at its ends.
 fn everywhere(entry: &Entry) -> Vec<Vec<i64>> {
     let mut all: Vec<_> = entry.presets.iter().map(|preset| entry.recipe(preset).params).collect();
-    for trial in entry.trials {
+    for trial in entry.check.trials {
         if let Trial::Measures(scene, ..) = trial {
             all.push(entry.begin(scene).expect(scene).params);
         }

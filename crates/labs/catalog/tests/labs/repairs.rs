@@ -107,7 +107,7 @@ fn expect(
 fn every_lab_names_its_scenario_and_does_its_work(
     entry: &'static Entry,
 ) -> Vec<Result<(), String>> {
-    let scenario = entry.scenario();
+    let scenario = entry.practice.scenario;
     assert!(!scenario.work.is_empty(), "a lab says what its work is");
     let params =
         scenario.params.split(' ').map(|word| match entry.params.iter().any(|it| it.key == word) {
@@ -144,7 +144,8 @@ fn no_param_of_workload_or_faults_solves_a_task(entry: &'static Entry) -> Vec<Re
     let set = entry.presets.iter().take(8).find_map(|preset| teachers_task(entry, preset.key));
     let mut wrong = Vec::new();
     for task in challenges.chain(set) {
-        let is_tried = |key| entry.scenario().has(key) && task.with(|it| it.allows_param(key));
+        let is_tried =
+            |key| entry.practice.scenario.has(key) && task.with(|it| it.allows_param(key));
         for param in entry.params.iter().filter(|param| is_tried(param.key)) {
             let (low, high) = param.range.bounds();
             for value in [low, high.min(1_000)] {

@@ -21,7 +21,7 @@ macro_rules! tests {
         crate::runner::each(tests!(@name $test), |entry| entry.card.check.is_some(), $test)
     };
     (@ lab_with_steps $test:ident) => {
-        crate::runner::each(tests!(@name $test), |entry| lab_kit::steps::Steps::of(entry).is_some(), $test)
+        crate::runner::each(tests!(@name $test), |entry| entry.steps().is_some(), $test)
     };
     (@ all_labs $test:ident) => { vec![crate::runner::named("all", tests!(@name $test), $test)] };
     (@ $slug:literal $test:ident) => {

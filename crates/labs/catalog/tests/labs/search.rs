@@ -159,7 +159,7 @@ fn a_bound_on_states_is_said_and_is_no_proof() {
 fn proposed(entry: &'static Entry, params: &[i64], states: u64) -> Job {
     let recipe = Recipe { params: params.to_vec(), ..Recipe::default() };
     let machine = entry.machine(&recipe, None).expect("the parameters make a machine");
-    let small = entry.small.filter(|small| small.is_proposed(entry, params));
+    let small = entry.check.small.filter(|small| small.is_proposed(entry, params));
     let limits = default_limits(entry, params, small, None);
     let link = link::write(entry.params, &Run::new(machine, recipe));
     let order = Order { limits, states, ..Order::new(entry.card.slug, link) };
@@ -185,7 +185,7 @@ fn every_default_search_ends_in_a_verdict(entry: &'static Entry) {
 }
 
 fn a_small_system_names_what_its_lab_has_and_fits_every_preset(entry: &'static Entry) {
-    let Some(small) = entry.small else { return };
+    let Some(small) = entry.check.small else { return };
     let slug = entry.card.slug;
     assert!(small.preset.is_none_or(|key| entry.presets.iter().any(|of| of.key == key)), "{slug}");
     for (key, _) in small.params {

@@ -31,7 +31,7 @@ fn key(entry: &Entry, order: &Order, is_small: bool) -> Result<String, String> {
     assert_eq!(order.from, From::Start);
     let link = link::read(entry.params, entry.version, &order.link);
     let mut recipe = link.map_err(|why| why.to_string())?.recipe;
-    if let Some(small) = entry.small.filter(|_| is_small) {
+    if let Some(small) = entry.check.small.filter(|_| is_small) {
         small.turn(entry, &mut recipe.params);
     }
     let rest = Order { link: String::new(), states: 0, ..order.clone() };

@@ -2,19 +2,20 @@
 
 use kernel::{Kind, Run, Time, UserAction, Verdict, link};
 use lab_kit::Entry;
-use lab_kit::steps::{Outcome, Steps};
+use lab_kit::play::{Outcome, Play};
+use lab_kit::testing::play::{self, VALUES};
 
 tests! {
     each_lab: every_lab_but_an_editor_has_the_steps;
     lab_with_steps: no_request_comes_by_itself_and_the_script_is_one_press_away;
     lab_with_steps: the_sentence_names_the_value_of_the_user_and_no_invariant_is_violated;
     lab_with_steps: the_fault_keeps_the_run_and_a_link_has_its_sentence;
-    lab_with_steps: any_presses_under_any_parameters_end_in_a_sentence;
+    lab_with_steps: any_presses_under_any_parameters_end_in_a_true_sentence;
+    lab_with_steps: sentence_log_and_picture_have_the_value_of_the_user;
+    lab_with_steps: a_limit_names_itself;
+    lab_with_steps: a_changed_parameter_replays_each_press;
+    lab_with_steps: a_run_by_hand_is_a_whole_run;
 }
-
-/// What users type. A field takes some of these, and refuses the others.
-const VALUES: [&str; 12] =
-    ["ä <b>&=%41", "my value", "zoe", "y=7", "7", "3", "17", "0", "-1", "250", "4294967296", ""];
 
 /// The labs that open on a setting that allows an anomaly, because that is their subject.
 const OPEN_TO_ANOMALIES: [&str; 1] = ["isolation"];
@@ -22,13 +23,13 @@ const OPEN_TO_ANOMALIES: [&str; 1] = ["isolation"];
 /// A user of a lab's three steps.
 struct User {
     entry: &'static Entry,
-    steps: &'static Steps,
+    steps: &'static Play,
     run: Run,
 }
 
 impl User {
     fn of(entry: &'static Entry, scene: &str) -> Option<User> {
-        Some(User { entry, steps: Steps::of(entry)?, run: entry.run(scene).ok()? })
+        Some(User { entry, steps: entry.steps()?, run: entry.run(scene).ok()? })
     }
 
     /// The actions of the first step that are possible now, with this value in each field that takes it.
@@ -58,7 +59,7 @@ impl User {
     }
 
     fn break_it(&mut self) -> Option<Outcome> {
-        let fault = self.steps.fault_at(self.entry, self.run.machine())?;
+        let fault = self.entry.fault(self.run.machine())?;
         note!("{} > {}", self.entry.card.slug, fault.label);
         fault.take(&mut self.run).expect(&fault.label);
         Some(self.finish())
@@ -66,8 +67,7 @@ impl User {
 }
 
 fn every_lab_but_an_editor_has_the_steps(entry: &'static Entry) {
-    let is_listed = labs::find(entry.card.slug).is_some();
-    assert_eq!(Steps::of(entry).is_some(), is_listed && entry.document.is_none());
+    assert_eq!(entry.steps().is_some(), entry.input.document.is_none());
 }
 
 fn no_request_comes_by_itself_and_the_script_is_one_press_away(entry: &'static Entry) {
@@ -94,6 +94,12 @@ fn the_sentence_names_the_value_of_the_user_and_no_invariant_is_violated(entry: 
             );
             for value in [field.example].into_iter().chain(VALUES) {
                 match action(value) {
+                    Ok(action) if user.run.machine().resolve(&action).is_err() => {
+                        assert!(
+                            (user.steps.refusal)(user.run.machine(), &action).is_some(),
+                            "{action}"
+                        );
+                    }
                     Ok(action) => {
                         let text = user.request(&action).text.to_lowercase();
                         assert!(text.contains(&value.to_lowercase()), "{button} {value}: {text}");
@@ -111,10 +117,10 @@ fn the_sentence_names_the_value_of_the_user_and_no_invariant_is_violated(entry: 
 
 fn the_fault_keeps_the_run_and_a_link_has_its_sentence(entry: &'static Entry) {
     let start = User::of(entry, entry.play.preset).unwrap();
-    let checked = start.steps.checked_in.map_or(entry, |(slug, _)| labs::find(slug).unwrap());
+    let checked = start.steps.checked_in.map_or(entry, |link| labs::find(link.slug).unwrap());
     let question = checked.questions.check[start.steps.question_in(checked).unwrap()];
-    assert!(start.steps.checked_in.is_none_or(|(_, text)| text == question.text));
-    assert!(start.steps.fault_at(entry, start.run.machine()).is_some());
+    assert!(start.steps.checked_in.is_none_or(|link| link.text == question.text));
+    assert!(entry.fault(start.run.machine()).is_some());
     for request in start.requests("ä <b>&=%41") {
         let mut user = User::of(entry, entry.play.preset).unwrap();
         let used = user.request(&request);
@@ -133,31 +139,32 @@ fn the_fault_keeps_the_run_and_a_link_has_its_sentence(entry: &'static Entry) {
     }
 }
 
-fn any_presses_under_any_parameters_end_in_a_sentence(entry: &'static Entry) {
-    let mut chance = 0x2545_f491_4f6c_dd1d_u64;
-    let mut below = move |bound: usize| {
-        chance = chance.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-        (chance >> 33) as usize % bound
-    };
-    for seed in 0..60 {
-        let param = entry.listed_params[below(entry.listed_params.len())];
-        let (low, high) = param.range.bounds();
-        let value = low + below((high - low).min(2_000) as usize + 1) as i64;
-        let turned =
-            if seed < 4 { String::new() } else { format!("&{}={}", param.key, param.write(value)) };
-        let scene = format!("{}&seed={seed:x}{turned}", entry.play.preset);
-        let Some(mut user) =
-            User::of(entry, &scene).filter(|it| entry.waits_for_user(it.run.machine()))
-        else {
-            continue;
-        };
-        note!("{} from {scene}", entry.card.slug);
-        for _ in 0..7 {
-            let requests = user.requests(VALUES[below(VALUES.len())]);
-            match requests.get(below(requests.len() + 1)) {
-                Some(request) => drop(user.request(request)),
-                None => drop(user.break_it()),
-            }
-        }
-    }
+fn verdicts(failures: Vec<String>) -> Vec<Result<(), String>> {
+    play::examples(failures).into_iter().map(Err).collect()
+}
+
+fn any_presses_under_any_parameters_end_in_a_true_sentence(
+    entry: &'static Entry,
+) -> Vec<Result<(), String>> {
+    let (failures, transcripts) = play::sentences(entry);
+    note!("{}", transcripts.join("\n"));
+    verdicts(failures)
+}
+
+fn sentence_log_and_picture_have_the_value_of_the_user(
+    entry: &'static Entry,
+) -> Vec<Result<(), String>> {
+    verdicts(play::values(entry))
+}
+
+fn a_limit_names_itself(entry: &'static Entry) -> Vec<Result<(), String>> {
+    verdicts(play::limits(entry))
+}
+
+fn a_changed_parameter_replays_each_press(entry: &'static Entry) -> Vec<Result<(), String>> {
+    verdicts(play::changed_parameters(entry))
+}
+
+fn a_run_by_hand_is_a_whole_run(entry: &'static Entry) -> Vec<Result<(), String>> {
+    verdicts(play::whole_run(entry))
 }

@@ -12,7 +12,7 @@ tests! {
 
 fn counting() -> (&'static Entry, Counting) {
     let entry = labs::find("textbook-two-phase-commit").expect("the lab is in the list");
-    (entry, Counting::new(&entry.tallies[0]))
+    (entry, Counting::new(&entry.check.tallies[0]))
 }
 
 fn count(entry: &'static Entry, counting: &mut Counting, work_order: WorkOrder, states: u64) {

@@ -81,14 +81,14 @@ const OF_THE_FIELD: [&str; 62] = [
 /// What a person reads of a lab: card, lesson, presets, parameters, laws, formulas.
 fn texts(entry: &Entry) -> Vec<&'static str> {
     let card = entry.card;
-    let mut texts = vec![card.title, card.question, card.injected_fault];
+    let mut texts = vec![card.title, card.question];
     texts.extend(card.check);
     texts.extend(lab_kit::article::sections(entry).iter().flat_map(crate::lessons::texts));
     texts.extend(labs::stories::of(card.slug));
     texts.extend(entry.guide.tries.iter().map(|stop| stop.say));
     texts.extend(entry.presets.iter().flat_map(|preset| [preset.label, preset.note]));
     texts.extend(entry.params.iter().flat_map(|param| [param.label, param.help]));
-    for formula in entry.formulas {
+    for formula in entry.measure.formulas {
         texts.extend([formula.name, formula.gives]);
         texts.extend(formula.assumptions);
     }

@@ -65,7 +65,7 @@ fn random_recipe(entry: &Entry, seed: u64) -> Recipe {
 
 /// The lines of the laws that the page's search of a recipe ticks, and that its run breaks.
 fn contradicted_ticks(entry: &'static Entry, recipe: Recipe) -> Result<Vec<String>, String> {
-    let small = entry.small.filter(|small| small.is_proposed(entry, &recipe.params));
+    let small = entry.check.small.filter(|small| small.is_proposed(entry, &recipe.params));
     let mut params = recipe.params.clone();
     if let Some(small) = small {
         small.turn(entry, &mut params);
@@ -75,7 +75,7 @@ fn contradicted_ticks(entry: &'static Entry, recipe: Recipe) -> Result<Vec<Strin
     let order = Order::new(entry.card.slug, link::write(entry.params, &run));
     let states = if small.is_some() { SMALL_STATES } else { STATES };
     let order = Order { limits: default_limits(entry, &params, small, None), states, ..order };
-    run.advance(entry.measure.stop.at, entry.measure.stop.steps.min(STEPS));
+    run.advance(entry.measure.length.stop.at, entry.measure.length.stop.steps.min(STEPS));
     let verdicts = run.verdicts();
     let is_broken = |law: &usize| matches!(verdicts[*law], Verdict::Broken(_));
     if !(0..verdicts.len()).any(|law| is_broken(&law)) {

@@ -1,4 +1,4 @@
-//! What labs claim in `Lab::TRIALS` is so.
+//! What labs claim in `CheckSpec::trials` is so.
 
 use crate::numbers::{DIGITS, computed};
 use kernel::{Budgets, Kind, Run, Time, UserAction, Verdict, link};
@@ -17,11 +17,11 @@ tests! {
 }
 
 fn trials_hold(entry: &'static Entry) -> Vec<Result<(), String>> {
-    assert!(!entry.trials.is_empty(), "a lab has trials");
+    assert!(!entry.check.trials.is_empty(), "a lab has trials");
     let mut sights = BTreeSet::new();
     let tried =
         |trial: &Trial| hold(*trial, entry, &mut sights).map_err(|why| format!("{trial:?}: {why}"));
-    entry.trials.iter().map(tried).collect()
+    entry.check.trials.iter().map(tried).collect()
 }
 
 /// A search names actions by their places in a menu. A preset that names one in words was written by hand.
@@ -33,13 +33,15 @@ fn a_pinned_counterexample_is_compared_with_its_search(entry: &'static Entry) {
             _ => false,
         }
     }
-    for preset in entry.counterexamples.iter().map(|way| way.preset) {
+    for preset in
+        entry.presets.iter().filter(|preset| !preset.cues.is_empty()).map(|preset| preset.key)
+    {
         let mut run = entry.run(preset).expect(preset);
         let is_by_hand =
             run.recipe().inputs.iter().any(|input| matches!(input.user_action, UserAction::Say(_)));
         run.advance(Time::END, 1_000);
         if !is_by_hand && !lab_kit::testing::broken(&run).is_empty() {
-            let is_compared = entry.trials.iter().any(|trial| compares(trial, preset));
+            let is_compared = entry.check.trials.iter().any(|trial| compares(trial, preset));
             assert!(is_compared, "the preset “{preset}” needs a `Trial::Shortest`");
         }
     }
@@ -77,7 +79,8 @@ fn hold(trial: Trial, entry: &'static Entry, sights: &mut BTreeSet<usize>) -> Re
             let found = job.findings(0);
             let way = found.laws[at].counterexample().ok_or("there is no trace")?;
             let inputs = entry.begin(way.link.as_deref().ok_or("it does not replay")?)?.inputs;
-            let is_pinned = entry.counterexamples.iter().any(|way| way.preset == from);
+            let is_pinned =
+                entry.presets.iter().any(|preset| preset.key == from && !preset.cues.is_empty());
             let is_so = (way.steps, way.is_possible) == (steps, is_possible)
                 && (!is_pinned || entry.begin(from)?.inputs.starts_with(&inputs));
             if is_so { Ok(()) } else { Err(format!("{way:?}")) }
@@ -130,7 +133,7 @@ fn hold(trial: Trial, entry: &'static Entry, sights: &mut BTreeSet<usize>) -> Re
 /// Searches every cell of the grids, and counts the states of those in which the law holds.
 fn grids(entry: &'static Entry) -> Result<Vec<u64>, String> {
     let mut states = Vec::new();
-    for grid in entry.grids {
+    for grid in entry.check.grids {
         let Found::Cells(cells, _) = computed(entry, Task::Grid(grid.key))? else { unreachable!() };
         for (cell, judged) in cells.into_iter().enumerate() {
             match ((grid.claim.holds)(&grid.params(entry.params, cell)), judged) {

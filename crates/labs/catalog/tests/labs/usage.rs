@@ -41,8 +41,8 @@ fn has(log: &str, words: &[&str]) {
 }
 
 fn each_ordinary_button_is_offered_soon(entry: &'static Entry) {
-    let mut missing: Vec<_> = entry.usage.buttons.iter().enumerate().collect();
-    // With a second model these are two runs.
+    let mut missing: Vec<_> = entry.play.buttons.iter().enumerate().collect();
+    // With a run by hand these are two runs.
     for mut run in [entry.run(entry.play.preset).unwrap(), crate::play::opening(entry)] {
         for _ in 0..200 {
             let offers = entry.ordinary_actions(run.machine());
@@ -60,8 +60,8 @@ fn each_ordinary_button_is_offered_soon(entry: &'static Entry) {
 }
 
 fn a_lab_leads_to_a_lab_and_is_dated_by_one_of_its_parameters(entry: &'static Entry) {
-    let usage = entry.usage;
-    assert!(usage.onward.is_none_or(|(_, slug)| labs::find(slug).is_some()));
+    let usage = entry.play;
+    assert!(usage.onward.is_none_or(|link| labs::find(link.slug).is_some()));
     assert!(usage.today.is_empty() || entry.params.iter().any(|param| param.key == usage.today));
 }
 

@@ -1,7 +1,6 @@
 //! A reader sees a parameter's value in words.
 
-use kernel::Budgets;
-use kernel::Range;
+use kernel::{Budgets, Range};
 use lab_kit::Entry;
 use lab_kit::check::scope::Scope;
 use std::collections::BTreeSet;
@@ -34,32 +33,30 @@ const TERMS: [&str; 14] = [
 const LETTERS: usize = 30;
 
 fn each_value_of_a_choice_has_its_own_words(entry: &'static Entry) {
-    for (key, words) in entry.choices {
-        let range = entry.params.iter().find(|param| param.key == *key).map(|param| param.range);
-        let Some(Range::Choice(values)) = range else { panic!("{key} is no choice") };
-        assert_eq!(words.len(), values.len(), "{key}");
-    }
     for param in entry.params {
-        let Range::Choice(values) = param.range else { continue };
-        let shown: BTreeSet<_> =
-            (0..values.len() as i64).map(|it| entry.in_words(param, it)).collect();
+        let Range::Choice(values) = param.range else {
+            assert!(param.labels.is_empty(), "{} is no choice", param.key);
+            continue;
+        };
+        assert!([0, values.len()].contains(&param.labels.len()), "{}", param.key);
+        let shown: BTreeSet<_> = (0..values.len() as i64).map(|it| param.in_words(it)).collect();
         assert_eq!(shown.len(), values.len(), "{}: {shown:?}", param.key);
         for words in shown {
             let is_code = words.contains('-')
                 && words.chars().all(|it| matches!(it, 'a'..='z' | '0'..='9' | '-'))
                 && !TERMS.contains(&words.as_str());
-            assert!(!is_code, "{}: “{words}” needs words in `Lab::CHOICES`", param.key);
+            assert!(!is_code, "{}: “{words}” needs `labels`", param.key);
             assert!((1..=LETTERS).contains(&words.chars().count()), "{}: “{words}”", param.key);
         }
     }
 }
 
 fn words_for_zero_belong_to_numbers_that_can_be_zero(entry: &'static Entry) {
-    for (key, words) in entry.zeros {
-        let param = entry.params.iter().find(|param| param.key == *key).expect(key);
+    for param in entry.params.iter().filter(|param| !param.zero.is_empty()) {
+        let key = param.key;
         assert!(matches!(param.range, Range::Linear(0, _)), "{key}");
-        assert_eq!(entry.setting(param, 0), *words);
-        assert!(entry.setting(param, 1).starts_with(param.label), "{key}");
+        assert_eq!(param.setting(0), param.zero);
+        assert!(param.setting(1).starts_with(param.label), "{key}");
     }
 }
 

@@ -1,19 +1,16 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["capacity", "producers", "consumers"],
-    workload: &[
-        ("manual closes", "manual close"),
-        ("manual poison pills", "manual poison pill"),
-        ("manual puts, gets and interrupts", "manual put, get or interrupt"),
-    ],
-    faults: &[("spurious wake-ups", "spurious wake-up"), ("threads killed", "thread killed")],
-    budget_keys: &[
-        ("manual closes", "closings"),
-        ("manual poison pills", "poison"),
-        ("manual puts, gets and interrupts", "puts,"),
+    budgets: &[
+        BudgetName::work("manual closes", "manual close").with_key("closings"),
+        BudgetName::work("manual poison pills", "manual poison pill").with_key("poison"),
+        BudgetName::work("manual puts, gets and interrupts", "manual put, get or interrupt")
+            .with_key("puts,"),
+        BudgetName::fault("spurious wake-ups", "spurious wake-up"),
+        BudgetName::fault("threads killed", "thread killed"),
     ],
     mistakes: &[
         Mistake::new(

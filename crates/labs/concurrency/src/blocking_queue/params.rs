@@ -25,30 +25,36 @@ kernel::params! {
         minor guard: Guard = 0, Guard::RANGE, "test before a wait";
         /// What happens to a released lock: any thread that comes first takes it (barging), or it
         /// is handed over to a thread that waits for it.
-        minor lock: Lock = 0, Lock::RANGE, "lock";
+        minor lock: Lock = 0, Lock::RANGE, "lock",
+            labels: &["first to come (barging)", "handed over"];
         /// Which of several waiting threads is next: any of them, or the one that has waited
         /// longest.
-        minor order: Order = 0, Order::RANGE, "next thread";
+        minor order: Order = 0, Order::RANGE, "next thread",
+            labels: &["any waiting thread", "the longest waiting"];
         /// What a put does when there is no room. Without a bound there is always room, until
         /// memory is used up.
-        minor when_full: WhenFull = 0, WhenFull::RANGE, "when the queue is full";
+        minor when_full: WhenFull = 0, WhenFull::RANGE, "when the queue is full",
+            labels: &["block", "reject", "drop the newest", "drop the oldest", "grow without a bound"];
         /// How long a put waits for room before it gives up; 0 means for ever.
-        minor put_patience: Span = 0, Range::Linear(0, 5_000), "put timeout", "ms";
+        minor put_patience: Span = 0, Range::Linear(0, 5_000), "put timeout", "ms",
+            zero: "no put timeout";
         /// How long a get waits for an item before it gives up; 0 means for ever.
-        minor get_patience: Span = 0, Range::Linear(0, 5_000), "get timeout", "ms";
+        minor get_patience: Span = 0, Range::Linear(0, 5_000), "get timeout", "ms",
+            zero: "no get timeout";
         /// How many buffers stand in a row. Each has its own consumers, which put their items into
         /// the next buffer.
         minor stages: u8 = 1, Range::Linear(1, 4), "stages";
         /// When items arrive: as fast as producers can make them, evenly, at random (a Poisson
         /// process), or in bursts of eight on average. By hand, you tell the threads when to put and get.
         minor arrivals: u8 = 2,
-            Range::Choice(&["at-once", "constant", "exponential", "bursts", "by-hand"]), "arrivals";
+            Range::Choice(&["at-once", "constant", "exponential", "bursts", "by-hand"]), "arrivals",
+            labels: &["at once", "constant", "exponential", "bursts", "by hand"];
         /// The mean time from one item to the next, over all producers together.
         minor arrival: Span = 700, Range::Log(1, 10_000), "time between arrivals", "ms";
         /// How long a consumer works on an item: no time at all, always the same time, or a random
         /// time.
         minor services: u8 = 2, Range::Choice(&["at-once", "constant", "exponential"]),
-            "service times";
+            "service times", labels: &["no time", "constant", "exponential"];
         /// The mean time that a consumer works on an item.
         minor service: Span = 1_000, Range::Log(1, 10_000), "mean service time", "ms";
         /// How many times as long the consumers of the last stage work on an item.
@@ -58,12 +64,15 @@ kernel::params! {
         minor step: Span = 100, Range::Linear(0, 500), "time per line of code", "ms";
         /// What one step of a thread is: a line of code, or a whole critical section. The
         /// verdicts are the same, and the counterexamples are shorter with sections.
-        minor grain: Grain = 0, Grain::RANGE, "size of a step";
+        minor grain: Grain = 0, Grain::RANGE, "size of a step",
+            labels: &["one line of code", "one critical section"];
         /// How many items each producer puts; 0 means without end.
-        minor items: u16 = 0, Range::Linear(0, 200), "items per producer";
+        minor items: u16 = 0, Range::Linear(0, 200), "items per producer",
+            zero: "items without end";
         /// What the last producer does after the last item: it leaves, closes the queue, or puts a
         /// poison pill, which tells consumers to stop.
-        minor ending: Ending = 1, Ending::RANGE, "the last producer";
+        minor ending: Ending = 1, Ending::RANGE, "the last producer",
+            labels: &["just leaves", "closes the queue", "puts a poison pill"];
         /// For a queue without a bound: how many items use up the memory, so that the process dies.
         minor memory: u16 = 60, Range::Log(10, 10_000), "memory";
     }

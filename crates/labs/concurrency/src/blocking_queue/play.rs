@@ -1,17 +1,30 @@
 //! The three steps of *Play*: put and get, kill the thread that holds the lock, and ask whether threads can deadlock.
 
+use super::action::Action;
 use super::model::{Fact, WakeReason, What};
 use super::setup::{BlockingQueue, Thread};
 use super::state::{Activity, State, Task};
 use super::words::{self, item_name, thread_name};
 use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::counted;
-use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
-pub(super) const STEPS: Steps = Steps::new(outcome, fault, "killed");
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    param: "capacity",
+    buttons: &["put", "get"],
+    outcome,
+    fault,
+    question: "killed",
+    tested: super::story::TESTED,
+    ..Play::NONE
+};
 
 /// One request takes the lock and dies while it holds it. The next request blocks on that lock.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     if dead_holder(script.frame::<BlockingQueue>()?.state).is_some() {
         return None;
@@ -22,6 +35,13 @@ fn fault(script: &mut Script) -> Option<String> {
     // The other thread may be blocked already.
     let _ = script.act("get");
     Some("Kill the thread that holds the lock".to_owned())
+}
+
+fn plain_fault(lab: &BlockingQueue, state: &State) -> Option<Action> {
+    let mut menu = Vec::new();
+    lab.menu(state, &mut menu);
+    let is_none_killed = state.all(Activity::Killed).next().is_none();
+    menu.contains(&Action::KillHolder).then_some(Action::KillHolder).filter(|_| is_none_killed)
 }
 
 fn dead_holder(state: &State) -> Option<Thread> {

@@ -2,12 +2,12 @@
 
 use super::lesson;
 use super::properties::{IS_FULL, MEMORY_LASTS, NO_DEADLOCK, NOTHING_TWICE, WITHIN_CAPACITY};
-use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{From, InjectedFault, Judged, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{From, InjectFault, Judged, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Usage,
-    Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 
 const ONE_AND_ONE: &str =
     "full-queue&grain=sections&producers=1&consumers=1&capacity=2&arrivals=constant";
@@ -89,7 +89,7 @@ pub(super) const TRIES: &[Stop] = &[
         "These consumers test with “if”. C2 is woken, but C1 is faster. Watch both take the same item.",
     ),
     Stop::new(
-        &[From(ONE_AND_ONE), Said("works on a1"), Skip, InjectedFault, Judged(NO_DEADLOCK)],
+        &[From(ONE_AND_ONE), Said("works on a1"), Skip, InjectFault, Judged(NO_DEADLOCK)],
         Look::Law(NO_DEADLOCK),
         "The thread that holds the lock is killed. The lock is never released. Watch the other thread wait for \
          ever.",
@@ -131,26 +131,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "“if” instead of “while”",
-        "The lock holder dies",
-        "An unbounded queue",
-        "Backpressure in a pipeline",
-        "A poison pill",
-        "The shortest deadlock",
-        "Rejection rate against theory",
-    ],
-    &[
-        ("End the deadlock", &["At least 20 items are finished"]),
-        ("A spurious wake-up", &[]),
-        ("Shorten the wait", &["Items wait at most 60 ms", "No item is lost"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "nobody-sleeps",
+        title: "End the deadlock",
         ask: "These threads share one condition variable, and end in a deadlock. Change one parameter \
               so that they finish 20 items safely.",
         task: Task {
@@ -164,6 +148,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 300,
         },
+        goal_texts: &["At least 20 items are finished"],
         guess: None,
         hint: "The thread that can continue must be among those that a signal wakes.",
         why: "With two conditions, a signal wakes the right kind of thread. A signal to all wakes \
@@ -171,6 +156,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "spurious",
+        title: "A spurious wake-up",
         ask: "This consumer tests with “if”, not “while”. Wake it so that it takes an item that is \
               not there.",
         task: Task {
@@ -181,6 +167,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 80,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Wait until the consumer sleeps at the empty queue.",
         why: "POSIX and Java allow such a spurious wake-up. So a thread must test again after \
@@ -188,6 +175,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "short-wait",
+        title: "Shorten the wait",
         ask: "Items wait over 200 ms in this queue. Change one parameter so that they wait at most 60 \
               ms, and none is lost.",
         task: Task {
@@ -197,11 +185,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 500,
         },
+        goal_texts: &["Items wait at most 60 ms", "No item is lost"],
         guess: Some(Guess {
             ask: "Items wait over 200 ms before a slow consumer. Does a queue with eight times the capacity bring \
                   that below 200 ms?",
             scene: "slow-consumer&capacity=64",
             yes: Goal::AtMost("waiting", 200.0),
+            why: "The consumer is slower than the producers, so the larger queue fills up too. Each new item \
+         then waits behind more items than before.",
         }),
         hint: "The consumer is too slow, so the queue is nearly always full. How many items are \
                ahead of a new one?",
@@ -218,24 +209,30 @@ const SAFEGUARDS: &[Safeguard] = &[Safeguard {
     without: TRIES[1],
 }];
 
-pub(super) const SCENARIO: Scenario = Scenario::new(
-    "producers stages arrivals arrival services service slowness step grain items memory",
-    &[Work::Count("finished")],
-);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: WITHIN_CAPACITY, by: &[Seen(IS_FULL)] },
+    Tested { law: "No item is lost", by: &[Seen("An item is taken from a buffer")] },
+    Tested { law: NOTHING_TWICE, by: &[Seen("An item is taken from a buffer")] },
+    Tested { law: "Each producer’s items stay in order", by: &[Counted("finished", 2)] },
+    Tested { law: "The first item in is the first item out", by: &[Counted("finished", 2)] },
+    Tested { law: MEMORY_LASTS, by: &[Seen("An item is put into a buffer")] },
+];
 
-pub(super) const USAGE: Usage = super::play::STEPS.with(Usage::of(&["put", "get"]));
-
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "capacity",
-    tested_by: &[
-        (WITHIN_CAPACITY, &[Seen(IS_FULL)]),
-        ("No item is lost", &[Seen("An item is taken from a buffer")]),
-        (NOTHING_TWICE, &[Seen("An item is taken from a buffer")]),
-        ("Each producer’s items stay in order", &[Counted("finished", 2)]),
-        ("The first item in is the first item out", &[Counted("finished", 2)]),
-        (MEMORY_LASTS, &[Seen("An item is put into a buffer")]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "“if” instead of “while”",
+        "The lock holder dies",
+        "An unbounded queue",
+        "Backpressure in a pipeline",
+        "A poison pill",
+        "The shortest deadlock",
+        "Rejection rate against theory",
     ],
+    scenario: Scenario::new(
+        "producers stages arrivals arrival services service slowness step grain items memory",
+        &[Work::Count("finished")],
+    ),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

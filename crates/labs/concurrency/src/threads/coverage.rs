@@ -1,11 +1,10 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["threads", "cores"],
-    workload: &[("cancels", "cancel")],
-    faults: &[("crashes", "crash")],
+    budgets: &[BudgetName::work("cancels", "cancel"), BudgetName::fault("crashes", "crash")],
     mistakes: &[
         Mistake::new(
             "sharing=plain&program=counter",

@@ -14,7 +14,9 @@ kernel::params! {
         major program: u8 = 0,
             Range::Choice(&[
                 "counter", "compute", "wait", "mixed", "two-locks", "philosophers", "lifecycle",
-            ]), "program";
+            ]), "program",
+            labels: &["shared counter", "compute", "wait for I/O", "compute and wait", "two locks", "philosophers",
+                "life cycle"];
         /// How many threads there are, not counting the main thread or the owner of the counter.
         major threads: u8 = 3, Range::Linear(1, 8), "threads";
         /// How many threads can run at the same instant.
@@ -22,22 +24,25 @@ kernel::params! {
         /// Threads of one process, threads under a global interpreter lock (GIL), which lets one
         /// run at a time, or one process each.
         major run_as: u8 = 0, Range::Choice(&["threads", "threads-with-gil", "processes"]),
-            "run as";
+            "run as", labels: &["threads", "threads with a GIL", "processes"];
         /// How threads add to the counter: under a mutex, without protection (load, add, store), by
         /// compare-and-swap, or by messages to the thread that owns it.
         major sharing: u8 = 0, Range::Choice(&["mutex", "plain", "compare-and-swap", "messages"]),
-            "sharing";
+            "sharing", labels: &["mutex", "no protection", "compare-and-swap", "messages"];
         /// How a thread takes two locks: in an order of its own, in the same order as all others,
         /// with a try-lock that releases the first lock again, or after a waiter let it in.
         minor locking: u8 = 0, Range::Choice(&["crossed", "ordered", "try-lock", "waiter"]),
-            "two locks";
+            "two locks",
+            labels: &["in any order", "in one fixed order", "with a try-lock", "ask a waiter first"];
         /// What is wrong in a life cycle: a join that does not wait long enough, detached threads
         /// that die with the main thread, or work after a thread agreed to stop.
         minor mistake: u8 = 0, Range::Choice(&["none", "lost-join", "detached", "late-work"]),
-            "mistake";
+            "mistake",
+            labels: &["none", "join returns too early", "threads are detached", "work after a stop"];
         /// Which thread gets a free core: the one that has waited longest, or the one with the
         /// highest priority, which has the smallest number.
-        minor scheduler: u8 = 0, Range::Choice(&["round-robin", "priority"]), "scheduler";
+        minor scheduler: u8 = 0, Range::Choice(&["round-robin", "priority"]), "scheduler",
+            labels: &["round robin", "priority"];
         /// After so many steps a thread gives its core to another thread that is ready.
         minor quantum: u8 = 2, Range::Linear(1, 20), "quantum", "steps";
         /// How long a core needs to switch to another thread; a switch to another process takes
@@ -63,6 +68,6 @@ kernel::params! {
         minor additions: u8 = 2, Range::Linear(1, 12), "additions", "per thread";
         /// Runs one job side by side in one thread, in four threads under a GIL, and in four
         /// processes, in place of the program. The job computes, or waits for I/O.
-        minor job: u8 = 0, Range::Choice(&["none", "compute", "wait"]), "job in three lanes";
+        hidden job: u8 = 0, Range::Choice(&["none", "compute", "wait"]), "job in three lanes";
     }
 }

@@ -1,9 +1,13 @@
 //! The presets.
 
 lab_kit::presets! { super::params::PARAMS;
+    ["Threads, processes and races"]
     "counter-with-a-mutex", "Counter with a mutex", "seed=3",
         "Three threads on two cores add to one counter under a lock, a mutex. Press “Break it” to \
          switch off the lock: it no longer keeps other threads out. Watch an update get lost.";
+    "job", "Threads against processes", "job=compute&cores=4&work=32&seed=3",
+        "A global interpreter lock (GIL), as in Python, lets only one thread compute at a time. Which lane will \
+         finish first?";
     "counter-without", "Counter without a lock", "sharing=plain&seed=3",
         "Thread t1 reads 0. Before t1 writes 1, t2 also reads 0. Both write 1. There were two \
          additions, but the counter is 1: an update is lost.";
@@ -18,6 +22,8 @@ lab_kit::presets! { super::params::PARAMS;
     "messages", "Messages", "run-as=processes&sharing=messages&seed=3",
         "Three processes share no memory. Each sends messages to the process that owns the \
          counter.";
+
+    ["Speed"]
     "four-on-four-cores", "Four threads, four cores",
         "program=compute&threads=4&cores=4&quantum=4&seed=3",
         "Work that computes. A tenth of it is serial: one thread has to do it alone. Four threads \
@@ -38,6 +44,8 @@ lab_kit::presets! { super::params::PARAMS;
         "program=compute&threads=4&cores=4&run-as=processes&quantum=4&seed=3",
         "Here each thread is a process with its own interpreter. They compute in parallel again, \
          but cost more to start, and their results are copied.";
+
+    ["Deadlock and starvation"]
     "two-locks-crossed", "Two locks, crossed",
         "program=two-locks&threads=2&cores=1&quantum=3&seed=3",
         "Thread t1 takes A, then B; t2 takes B, then A. That goes well until a thread is \
@@ -59,6 +67,8 @@ lab_kit::presets! { super::params::PARAMS;
         "program=philosophers&cores=1&locking=ordered&scheduler=priority&seed=3",
         "The scheduler prefers the thread with the smallest number. On one core t1 thinks and eats \
          for ever, and the others never eat. No property is violated: this is starvation.";
+
+    ["Starting and stopping"]
     "started-and-joined", "Started and joined", "program=lifecycle&seed=3",
         "A main thread starts three workers and joins each, that is, it waits until the worker has \
          ended. Ask a worker to stop, or crash one.";
@@ -71,7 +81,4 @@ lab_kit::presets! { super::params::PARAMS;
     "work-after-cancel", "Work after a cancel", "program=lifecycle&mistake=late-work&seed=3",
         "Worker t2 is asked to stop. It agrees, but continues to work.",
         &[(6, 650_000, "cancel:2")];
-    "job", "Threads against processes", "job=compute&cores=4&work=32&seed=3",
-        "A global interpreter lock (GIL), as in Python, lets only one thread compute at a time. Which lane will \
-         finish first?";
 }

@@ -2,11 +2,12 @@
 
 use super::lesson;
 use super::properties::{NO_DEADLOCK, NO_UPDATE_IS_LOST, NONE_ABANDONED};
-use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Clock, Do, From, Judged, Reaches, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 
 /// The speed at which the job is shown, so that its parts last as long as they are drawn.
 const SLOW_MOTION: f64 = 0.1;
@@ -122,26 +123,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Computing under an interpreter lock",
-        "Waiting under an interpreter lock",
-        "Compare-and-swap",
-        "Starvation",
-        "A thread crashes",
-        "A process crashes",
-        "It works on my machine",
-    ],
-    &[
-        ("Lose an update", &[]),
-        ("Feed the philosophers", &[]),
-        ("Twice as fast", &["The job is at least 2 times as fast"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "lose-an-update",
+        title: "Lose an update",
         ask: "You are the scheduler: click a thread to run its next step. Lose an update in at \
               most three clicks.",
         task: Task {
@@ -151,11 +136,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 3,
             steps: 50,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Three threads add to a counter without a lock. An interpreter lock lets only one \
                   run at a time. Is an update lost?",
             scene: "counter-without&run-as=threads-with-gil",
             yes: Goal::Break(NO_UPDATE_IS_LOST),
+            why: "The interpreter lock can pass to another thread between a read and its write. Both threads \
+         then read the same value, and the second write overwrites the first.",
         }),
         hint: "Let one thread read the counter. Run the other thread before the first one writes.",
         why: "An addition is three steps: read, add and write. Even one core can switch threads \
@@ -163,6 +151,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "feed-them",
+        title: "Feed the philosophers",
         ask: "These philosophers end in a deadlock. Change one parameter so that they do not.",
         task: Task {
             from: "five-philosophers&cores=5",
@@ -171,6 +160,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 200,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Each holds one fork and waits for the next, in a circle. Change how they take two \
                locks.",
@@ -179,6 +169,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "faster",
+        title: "Twice as fast",
         ask: "Four threads compute under an interpreter lock, no faster than one. Change one parameter \
               so that they are twice as fast.",
         task: Task {
@@ -188,6 +179,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 60,
         },
+        goal_texts: &["The job is at least 2 times as fast"],
         guess: None,
         hint: "How many of the four cores are busy?",
         why: "More cores or threads do not help while one lock lets only one thread run. Processes \
@@ -203,26 +195,37 @@ const SAFEGUARDS: &[Safeguard] = &[Safeguard {
     without: STORY[2],
 }];
 
-pub(super) const SCENARIO: Scenario = Scenario::new(
-    "program threads cores scheduler quantum switch start copy io serial work scaled uneven \
-     additions",
-    &[Work::Count("rounds")],
-);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: NO_UPDATE_IS_LOST, by: &[Counted("added", 2)] },
+    Tested {
+        law: "No two threads hold the same lock at once",
+        by: &[Seen("A thread waits for a lock that another holds")],
+    },
+    Tested { law: "A join waits until the thread has ended", by: &[Seen("A thread is joined")] },
+    Tested { law: NONE_ABANDONED, by: &[Seen("The main thread ends")] },
+    Tested {
+        law: "No thread works after it has agreed to stop",
+        by: &[Seen("A thread agrees to stop")],
+    },
+    Tested { law: "A crash ends no other process", by: &[Seen("A process crashes")] },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "job",
-    param: "sharing",
-    tested_by: &[
-        (NO_UPDATE_IS_LOST, &[Counted("added", 2)]),
-        (
-            "No two threads hold the same lock at once",
-            &[Seen("A thread waits for a lock that another holds")],
-        ),
-        ("A join waits until the thread has ended", &[Seen("A thread is joined")]),
-        (NONE_ABANDONED, &[Seen("The main thread ends")]),
-        ("No thread works after it has agreed to stop", &[Seen("A thread agrees to stop")]),
-        ("A crash ends no other process", &[Seen("A process crashes")]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Computing under an interpreter lock",
+        "Waiting under an interpreter lock",
+        "Compare-and-swap",
+        "Starvation",
+        "A thread crashes",
+        "A process crashes",
+        "It works on my machine",
     ],
+    scenario: Scenario::new(
+        "program threads cores scheduler quantum switch start copy io serial work scaled uneven \
+     additions",
+        &[Work::Count("rounds")],
+    ),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

@@ -1,17 +1,15 @@
 //! Card, presets, mistakes and trials.
 
-use super::messages::Action;
 use super::params::{DatabaseScaling, Settings};
 use super::properties::{self, HELD, MONOTONIC, NO_LOSS, OWN_WRITES, PASSED_ON, REFUSED};
 use super::state::State;
 use super::{formulas, lesson, story};
 use kernel::sweep::Length;
-use kernel::{Param, Span, Stop, Time};
-use lab_kit::check::grid::Grid;
-use lab_kit::check::{Coverage, Mean, Mistake, Small, Trial};
-use lab_kit::guide::{Guide, Scenario, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use kernel::{Span, Stop, Time};
+use lab_kit::check::{
+    BudgetName, Coverage, Mean, Mistake, PresetBudgets, Small, Trial, Unsearched,
+};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 type Inputs = &'static [(u64, u64, &'static str)];
 
@@ -24,10 +22,20 @@ const WRITE_AT_CUTOVER: Inputs =
     &[(1, 500_000, "split"), (3, 5_000_000, "insert"), (4, 5_000_000, "like")];
 
 lab_kit::presets! { Settings::PARAMS;
+    ["One machine"]
     "full", "One full database", "seed=1",
         "Twice as many requests arrive as the machine can serve. Add replicas or split it: this model does not \
          do both.";
+
+    ["Start here"]
+    "by-hand", "One replica, by hand",
+        "layout=replicas&machines=2&load=0&lag=3000&mistake=any-replica",
+        "Post 8 has 3 likes, on the primary and on its replica. Let Ann like it, and then read it.";
+
+    ["One machine"]
     "larger", "A larger machine", "size=4&seed=1", "A machine of four times the size has spare capacity.";
+
+    ["Replicas"]
     "replicas", "Read replicas", "layout=replicas&seed=1", "A primary and two replicas share the reads. Each applies every write.";
     "many-writes", "Replicas under many writes", "layout=replicas&writes=80&seed=1",
         "Every replica applies every write, so all three are overloaded.";
@@ -37,37 +45,38 @@ lab_kit::presets! { Settings::PARAMS;
         "Ann sees Bob’s like on one replica, and then reads from a slower one.", READ_TWICE;
     "session", "A session with a log position", "layout=replicas&load=0&lag=3000",
         "The replica is behind Ann’s write, so the primary answers her read.", LIKE_AND_READ;
+
+    ["Shards"]
     "shards", "Shards by range", "layout=range&writes=80&seed=1", "Each shard serves the reads and writes of \
      its own rows.";
-    "hot-shard", "A hot shard", "layout=range&machines=2&writes=30&workload=hot-range&seed=1",
-        "Most requests are for the rows of shard 2. Split it.";
     "hot-row", "A hot row", "layout=hash&writes=30&workload=hot-row&seed=1",
         "Most requests are for post 8. Its shard stays hot, however often it is split.";
     "rising-keys", "Rising keys by range", "layout=range&writes=90&workload=inserts&seed=1",
         "Every new id is the greatest so far, so the last shard gets every insert.";
     "hashed-keys", "Rising keys by hash", "layout=hash&writes=90&workload=inserts&seed=1",
         "The hash spreads new ids over all shards.";
+    "scatter-gather", "Scatter-gather", "layout=hash&workload=searches&seed=1",
+        "A search names no id, so it is work for every shard.";
+
+    ["Splits"]
+    "hot-shard", "A hot shard", "layout=range&machines=2&writes=30&workload=hot-range&seed=1",
+        "Most requests are for the rows of shard 2. Split it.";
     "split", "A split during writes", "layout=range&machines=2&load=0",
         "Ann’s new post follows the copy. Her like waits until the new shard has caught up.", WRITE_AT_CUTOVER;
     "lost-row", "A split loses a row", "layout=range&machines=2&load=0&mistake=no-catch-up",
         "Ann inserts two posts while the rows are copied. They stay behind, and are deleted.", INSERT_DURING_COPY;
     "no-pause", "A cutover without a pause", "layout=range&machines=2&load=0&mistake=no-pause",
         "The stream is closed while Ann’s new post is still in it.", WRITE_AT_CUTOVER;
-    "scatter-gather", "Scatter-gather", "layout=hash&workload=searches&seed=1",
-        "A search names no id, so it is work for every shard.";
     "vertical-split", "A vertical split", "layout=columns&load=16&writes=50&seed=1",
         "Likes and views are on different machines. Each request needs only one of them.";
-    "by-hand", "One replica, by hand",
-        "layout=replicas&machines=2&load=0&lag=3000&mistake=any-replica",
-        "Post 8 has 3 likes, on the primary and on its replica. Let Ann like it, and then read it.";
 }
 
 const COVERAGE: Coverage = Coverage {
     size: &["machines"],
-    workload: &[
-        ("writes", "write"),
-        ("reads", "read"),
-        ("additions of a machine", "addition of a machine"),
+    budgets: &[
+        BudgetName::work("writes", "write"),
+        BudgetName::work("reads", "read"),
+        BudgetName::work("additions of a machine", "addition of a machine"),
     ],
     mistakes: &[
         Mistake::new("mistake=any-replica", "none", "A replica answers however far it is behind."),
@@ -93,7 +102,7 @@ const COVERAGE: Coverage = Coverage {
             "A split closes the stream of changes without pausing the writes.",
         ),
     ],
-    preset_budgets: &[("full", "additions=2")],
+    preset_budgets: &[PresetBudgets { preset: "full", budgets: "additions=2" }],
     ..Coverage::NONE
 };
 
@@ -124,87 +133,52 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for DatabaseScaling {
-    const CARD: Card = Card {
-        slug: "database-scaling",
-        title: lesson::TITLE,
-        question: "One database is full: what next?",
-        chapter: crate::TITLE,
-        injected_fault: "Doubles the load, at most twice. Without a load, Ann likes a post and reads it at once",
-        check: Some("Can a late replica show a user the past, or can a split lose a write?"),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "database-scaling",
+            title: lesson::TITLE,
+            question: "One database is full: what next?",
+            chapter: crate::TITLE,
+            check: Some("Can a late replica show a user the past, or can a split lose a write?"),
+            picture: "One table is copied or divided among machines, each with its load.",
+            ..Card::NONE
+        },
+        params: Settings::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: story::GUIDE,
+        practice: story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "at most two machines at the start, and only a few requests of Ann and Bob",
+                preset: None,
+                params: &[("load", 0), ("machines", 2)],
+                budgets: &[],
+                measure: "load",
+            }),
+            coverage: COVERAGE,
+            unsearched: &[Unsearched { param: "workload", under: "load=0" }],
+            grids: formulas::GRIDS,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length {
+                warm_up: Span::secs(20),
+                stop: Stop { at: Time::from_micros(80_000_000), steps: 100_000 },
+            },
+            formulas: formulas::FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PICTURE: &'static str =
-        "One table is copied or divided among machines, each with its load.";
-    const PARAMS: &'static [Param] = Settings::PARAMS;
-    const CHOICES: &[(&str, &[&str])] = &[
-        (
-            "layout",
-            &[
-                "one machine",
-                "read replicas",
-                "shards by range",
-                "shards by hash",
-                "split by columns",
-            ],
-        ),
-        (
-            "workload",
-            &["even", "hot range", "hot row", "inserts", "range reads", "whole rows", "searches"],
-        ),
-        (
-            "mistake",
-            &[
-                "none",
-                "reads ignore the lag",
-                "one replica for each user",
-                "session forgets its reads",
-                "split without catch-up",
-                "split without a pause",
-            ],
-        ),
-    ];
-    const ZEROS: &[(&str, &str)] = &[("load", "no other users")];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Start here", &["by-hand"]),
-        ("One machine", &["full", "larger"]),
-        ("Replicas", &["replicas", "many-writes", "stale-read", "going-back", "session"]),
-        ("Shards", &["shards", "hot-row", "rising-keys", "hashed-keys", "scatter-gather"]),
-        ("Splits", &["hot-shard", "split", "lost-row", "no-pause", "vertical-split"]),
-    ];
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const UNSEARCHED: &'static [(&'static str, &'static str)] = &[("workload", "load=0")];
-    const GUIDE: Guide = story::GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = story::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = story::ANSWERS;
-    const SCENARIO: Scenario = story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("double the load", "Which machine is overloaded first?");
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&["like", "read", "replicate"]));
-    const PLAY: lab_kit::guide::Play = story::PLAY;
-    const COVERAGE: Coverage = COVERAGE;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const GRIDS: &'static [Grid] = formulas::GRIDS;
-    const FORMULAS: &'static [Formula] = formulas::FORMULAS;
-    const SMALL: Option<Small> = Some(Small {
-        parts: "at most two machines at the start, and only a few requests of Ann and Bob",
-        preset: None,
-        params: &[("load", 0), ("machines", 2)],
-        budgets: &[],
-        measure: "load",
-    });
+
     // The queues and the slowest stream are full before the measurement begins.
-    const MEASURE: Length = Length {
-        warm_up: Span::secs(20),
-        stop: Stop { at: Time::from_micros(80_000_000), steps: 100_000 },
-    };
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Ok(DatabaseScaling { settings: Settings::try_read(params)?, salt: 0 })
-    }
-
-    fn injected_fault(&self, _: &State) -> Option<Action> {
-        Some(if self.settings.load > 0 { Action::Rush } else { Action::Reload })
     }
 
     fn concerns(&self, law: &str) -> bool {

@@ -64,23 +64,27 @@ kernel::params! {
     pub struct Settings {
         /// The table is on one machine, copied to read replicas, sharded by the range or the hash of its ids, or
         /// split by columns.
-        major layout: Layout = 0, Layout::RANGE, "Layout at the start";
+        major layout: Layout = 0, Layout::RANGE, "Layout at the start",
+            labels: &["one machine", "read replicas", "shards by range", "shards by hash", "split by columns"];
         /// The number of shards at the start, or of replicas with their primary. A split by columns always has two
         /// machines.
         major machines: u8 = 3, Linear(1, MACHINES as i64), "Machines";
         /// The requests of all other users. At 0, only Ann and Bob send requests.
-        major load: u32 = 20, Linear(0, 100), "Load", "requests/s";
+        major load: u32 = 20, Linear(0, 100), "Load", "requests/s", zero: "no other users";
         /// The share of the load that writes.
         major writes: u32 = 10, Linear(0, 100), "Writes", "%";
         /// What the load asks for: any cell, mostly posts 5 to 8, mostly post 8, inserts as its writes, or
         /// larger reads.
-        major workload: Workload = 0, Workload::RANGE, "Workload";
+        major workload: Workload = 0, Workload::RANGE, "Workload",
+            labels: &["even", "hot range", "hot row", "inserts", "range reads", "whole rows", "searches"];
         /// A machine of size 1 serves 10 requests a second, and one of size 4 serves 40.
         minor size: u32 = 1, Linear(1, 4), "Machine size";
         /// The time that a change takes to reach a replica or a new shard. Replicas 2 and 4 need twice as long.
         minor lag: Span = 1_000, Linear(100, 5_000), "Replication lag", "ms";
         /// A rule that the replicas or a split leave out.
-        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "reads ignore the lag", "one replica for each user", "session forgets its reads",
+                "split without catch-up", "split without a pause"];
     }
 }
 

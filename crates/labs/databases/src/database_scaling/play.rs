@@ -8,11 +8,15 @@ use super::params::{DatabaseScaling, Mistake};
 use super::query::{Query, User};
 use super::state::State;
 use kernel::{Machine, Model, Tone};
-use lab_kit::steps::{Outcome, Script, Steps, Switch, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, Switch, facts, frame};
 
 const FIX: &str = "To fix that, choose “Read your writes”.";
 
-pub(super) const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("replicas"),
+    param: "layout",
+    buttons: &["like", "read", "replicate"],
     switch: Some(Switch {
         param: "mistake",
         values: [
@@ -20,9 +24,12 @@ pub(super) const STEPS: Steps = Steps {
             (Mistake::None as i64, "Read your writes"),
         ],
     }),
-    script: Some("replicas"),
+    outcome,
     is_idle: Some(is_idle),
-    ..Steps::new(outcome, fault, "own-write")
+    fault,
+    question: "own-write",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 /// The run stops at the answer to a read, so that the picture still has the replica that lags.
@@ -38,6 +45,11 @@ fn is_idle(machine: &dyn Machine) -> bool {
 }
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<DatabaseScaling>(|lab, _| {
+            Some(if lab.settings.load > 0 { Action::Rush } else { Action::Reload })
+        });
+    }
     let act = |script: &mut Script, action| {
         let text = script.frame::<DatabaseScaling>()?.model.write_action(&action);
         script.act(&text)

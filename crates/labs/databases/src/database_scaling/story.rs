@@ -2,15 +2,16 @@
 
 use super::lesson;
 use super::properties::{MONOTONIC, NO_LOSS, OWN_WRITES, PASSED_ON};
-use lab_kit::guide::Evidence::{Marked, Seen};
 use lab_kit::guide::Go::{
-    self, Clock, Do, From, InjectedFault, Judged, Reaches, Said, Skip, Tab, Touch,
+    self, Clock, Do, From, InjectFault, Judged, Reaches, Said, Skip, Tab, Touch,
 };
 use lab_kit::guide::Goal::{AtMost, Break};
 use lab_kit::guide::Look::{Figure, Law, Stage, Topic};
 use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Marked, Seen};
+use lab_kit::play::Tested;
 
 /// By then the bars have settled.
 const SETTLED: Go = Reaches("answered", 400.0);
@@ -139,27 +140,10 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Read your own write",
-        "Reads go back in time",
-        "Replicas under many writes",
-        "Rising keys by range",
-        "Rising keys by hash",
-        "A split loses rows",
-        "A vertical split",
-        "What a query costs",
-    ],
-    &[
-        ("Spread the inserts", &["No request is refused"]),
-        ("Lose a row in a split", &[]),
-        ("Go back in time", &[]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "spread-inserts",
+        title: "Spread the inserts",
         ask: "Most requests insert posts, and the last shard is overloaded. Change one parameter so that no request \
          is refused.",
         task: Task {
@@ -169,16 +153,19 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 1_000,
         },
+        goal_texts: &["No request is refused"],
         guess: Some(Guess {
             ask: "Are six shards by range enough for these inserts?",
             scene: "rising-keys&machines=6",
             yes: AtMost("refused", 0.0),
+            why: "Each new id is the greatest so far. It belongs to the last range, however many ranges there are.",
         }),
         hint: "Neighbouring ids must go to different machines.",
         why: "A hash spreads rising ids over all shards. The price: a range query must ask every shard.",
     },
     Challenge {
         key: "lose-a-row",
+        title: "Lose a row in a split",
         ask: "This database copies its rows in a split, but not the later changes. Split a shard, and make it \
          lose one of Ann’s posts.",
         task: Task {
@@ -188,6 +175,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 3,
             steps: 30,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Insert the post while the copied rows are on their way.",
         why: "The old shard acknowledged the insert after the copy was taken. At the cutover, that shard deleted \
@@ -195,6 +183,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "go-back",
+        title: "Go back in time",
         ask: "Let Bob like post 8. Then make Ann read 4 likes, and after that 3. Pause the run to choose the moments.",
         task: Task {
             from: "layout=replicas&load=0&lag=5000&mistake=forget-reads",
@@ -203,10 +192,12 @@ const CHALLENGES: &[Challenge] = &[
             moves: 5,
             steps: 40,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Can Ann’s reads go back if she always reads from the same replica?",
             scene: "going-back&mistake=sticky-replica",
             yes: Break(MONOTONIC),
+            why: "One replica applies the changes in order, so it only moves forward. Ann can still miss her own write there.",
         }),
         hint: "Reads go to replica 1, replica 2 and the primary, in turn. Replica 2 gets each change last.",
         why: "Ann’s second read reached a replica that was further behind. A session must keep the position of its \
@@ -214,34 +205,31 @@ const CHALLENGES: &[Challenge] = &[
     },
 ];
 
-pub const ANSWERS: &[(&str, &str)] = &[
-    (
-        "spread-inserts",
-        "Each new id is the greatest so far. It belongs to the last range, however many ranges there are.",
-    ),
-    (
-        "go-back",
-        "One replica applies the changes in order, so it only moves forward. Ann can still miss her own write there.",
-    ),
-];
-
-pub const SCENARIO: Scenario =
-    Scenario::new("load writes workload lag", &[Work::Count("answered")]);
-
 const STALE_READ: Stop = Stop::new(
     &[From("stale-read"), Judged(OWN_WRITES)],
     Law(OWN_WRITES),
     "The replica answers without Ann’s like.",
 );
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "layout",
-    tested_by: &[
-        (OWN_WRITES, &[Seen(PASSED_ON), Marked("Ann’s read*is answered")]),
-        (MONOTONIC, &[Seen(PASSED_ON), Marked("Ann’s read*is answered")]),
-        (NO_LOSS, &[Marked("the router switches")]),
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: OWN_WRITES, by: &[Seen(PASSED_ON), Marked("Ann’s read*is answered")] },
+    Tested { law: MONOTONIC, by: &[Seen(PASSED_ON), Marked("Ann’s read*is answered")] },
+    Tested { law: NO_LOSS, by: &[Marked("the router switches")] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Read your own write",
+        "Reads go back in time",
+        "Replicas under many writes",
+        "Rising keys by range",
+        "Rising keys by hash",
+        "A split loses rows",
+        "A vertical split",
+        "What a query costs",
     ],
+    scenario: Scenario::new("load writes workload lag", &[Work::Count("answered")]),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {
@@ -263,7 +251,7 @@ pub const GUIDE: Guide = Guide {
             say: "More load violates no property. The router refuses the requests that a full machine cannot serve.",
             offer: "See it overload the replicas",
             without: Stop::new(
-                &[From("replicas"), SETTLED, Skip, InjectedFault, Reaches("refused", 10.0)],
+                &[From("replicas"), SETTLED, Skip, InjectFault, Reaches("refused", 10.0)],
                 Figure("refused"),
                 "At twice the load, all three machines are full.",
             ),

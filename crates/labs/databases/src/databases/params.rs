@@ -57,15 +57,18 @@ kernel::params! {
     pub struct Settings {
         /// Nine stores on one request, their ranking on a mix of requests, a B+ tree beside an LSM tree, or only the
         /// stores Rows and Key-value.
-        major compare: Compare = 0, Compare::RANGE, "Compare";
+        major compare: Compare = 0, Compare::RANGE, "Compare",
+            labels: &["nine stores", "ranking", "two trees", "two stores"];
         /// How many orders each store has at the start. The two trees start empty, and take this many.
         major orders: u16 = 512, Log(16, 4_096), "Orders";
         /// The secondary indexes of Rows and Documents. “All” adds words and vectors.
-        major indexes: Indexes = 2, Indexes::RANGE, "Indexes";
+        major indexes: Indexes = 2, Indexes::RANGE, "Indexes",
+            labels: &["none", "customer and time", "those that the mix uses", "all"];
         /// Whether an LSM tree merges new orders into one run for each level, or collects several runs first.
         major compaction: Compaction = 0, Compaction::RANGE, "Compaction";
         /// A new order misses the indexes, a read skips the memtable, or a merged run keeps an old Bloom filter.
-        major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "write forgets the indexes", "read skips the memtable", "old Bloom filter is kept"];
         /// How many orders a customer has on average.
         minor per_customer: u16 = 8, Log(2, 256), "Orders per customer";
         /// How many cells a vector index reads, the nearest first.
@@ -79,7 +82,7 @@ kernel::params! {
         /// The sort key of the two trees. Customers arrive in random order, and ids in ascending order.
         minor sort_key: Key = 0, Key::RANGE, "Sort key";
         /// How many requests of the mix arrive by themselves. At 0, only your own requests arrive.
-        minor requests: u16 = 60, Linear(0, 1_000), "Requests";
+        minor requests: u16 = 60, Linear(0, 1_000), "Requests", zero: "requests only by hand";
         /// The weight in the mix of this query: one order with its dishes, by its id.
         minor mix_order: u16 = 10, Linear(0, 100), "Mix: one order";
         /// The weight in the mix of this query: the orders of one customer, without their dishes.

@@ -10,12 +10,16 @@ use super::store::Layout;
 use super::words;
 use kernel::{Machine, Model, Tone};
 use lab_kit::measure::numbers::counted;
-use lab_kit::steps::{Field, Outcome, Script, Steps, Switch, facts, frame};
+use lab_kit::play::{Field, Outcome, Play, Script, Switch, Typed, facts, frame};
 
-pub(super) const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("nine-stores"),
+    param: "indexes",
     fields: &[Field {
         label: "Order number",
         example: "315",
+        typed: Typed::Number,
         buttons: &[
             ("Find order", |id| ask(Topic::Order, id)),
             ("Its customer", |id| ask(Topic::Customer, id)),
@@ -25,8 +29,11 @@ pub(super) const STEPS: Steps = Steps {
         param: "compare",
         values: [(Compare::Pair as i64, "Two stores"), (Compare::Stores as i64, "Nine stores")],
     }),
-    script: Some("nine-stores"),
-    ..Steps::new(outcome, fault, "same-answer")
+    outcome,
+    fault,
+    question: "same-answer",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 fn ask(topic: Topic, id: &str) -> Result<String, String> {

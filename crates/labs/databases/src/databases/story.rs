@@ -2,11 +2,14 @@
 
 use super::lesson;
 use super::properties::{MISSES, SAME};
-use lab_kit::guide::Evidence::Counted;
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::Goal::{AtLeast, AtMost, Break, Keep};
 use lab_kit::guide::Look::{Stage, Topic};
-use lab_kit::guide::{Challenge, Gesture, Guess, Guide, Look, Play, Scenario, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Gesture, Guess, Guide, Look, Practice, Scenario, Stop, Task, Work,
+};
+use lab_kit::play::Evidence::Counted;
+use lab_kit::play::Tested;
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("Rows + index"),
@@ -116,8 +119,72 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
+const CHALLENGES: &[Challenge] = &[
+    Challenge {
+        key: "wrong-answer",
+        title: "Get a wrong answer",
+        ask: "These stores forget their indexes when they write. Make a store give a wrong answer.",
+        task: Task {
+            from: "nine-stores&mistake=forgotten-index&requests=0",
+            goals: &[Break(SAME)],
+            may: &["write", "ask", "open"],
+            moves: 6,
+            steps: 10,
+        },
+        goal_texts: &[],
+        guess: None,
+        hint: "Write a new order first. Your next query is about that order. Choose one that uses an index.",
+        why: "The table has the new order, but the index does not. A store that trusts its index never reads that row.",
+    },
+    Challenge {
+        key: "recall",
+        title: "Tune the vector index",
+        ask: "Recall is the share of the most similar orders found. Set Probes to reach 99 % in at most 5 pages.",
+        task: Task {
+            from: "shop&probes=1",
+            goals: &[AtLeast("recall", 99.0), AtMost("similar_pages", 5.0)],
+            may: &["probes="],
+            moves: 1,
+            steps: 2,
+        },
+        goal_texts: &["Recall is at least 99 %", "A search reads at most 5 pages"],
+        guess: Some(Guess {
+            ask: "A vector index reads the two nearest cells. Does it always find the five nearest orders?",
+            scene: "shop",
+            yes: AtLeast("recall", 100.0),
+            why: "A near order can lie in a third cell, which the index does not read. So the search is approximate.",
+        }),
+        hint: "An order near a corner of its cell has neighbours in several cells.",
+        why: "Up to four cells meet at a corner. Each further probe costs a page, and finds fewer new neighbours.",
+    },
+    Challenge {
+        key: "fewer-writes",
+        title: "Tune the LSM tree",
+        ask: "Tune the LSM tree. Bring its write amplification down to 2.5, with at most 3 pages per read.",
+        task: Task {
+            from: "two-trees",
+            goals: &[AtMost("lsm_amplification", 2.5), AtMost("lsm_pages", 3.0), Keep(SAME)],
+            may: &["compaction=", "ratio=", "memory="],
+            moves: 2,
+            steps: 80,
+        },
+        goal_texts: &["Write amplification is at most 2.5", "A read needs at most 3 pages"],
+        guess: Some(Guess {
+            ask: "With leveled compaction, does a Size ratio of 9 write fewer pages than a ratio of 3?",
+            scene: "two-trees&ratio=9",
+            yes: AtMost("lsm_amplification", 2.99),
+            why: "There are fewer levels, but each flush rewrites a larger run. The write amplification rises from 3 to 5.",
+        }),
+        hint: "Leveled compaction rewrites a level’s run at each merge. The other kind waits until the level is full.",
+        why: "Tiered compaction writes an order at most once for each level, but leaves more runs to search. With \
+              so few orders, a Size ratio of 2 is enough too. So is more Memory, which saves merges.",
+    },
+];
+
+pub(super) const TESTED: &[Tested] = &[Tested { law: SAME, by: &[Counted("answers", 1)] }];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
         "Friends in a graph",
         "One customer in wide columns",
         "A word in a text index",
@@ -127,89 +194,13 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "Ascending keys",
         "Write amplification and its formula",
     ],
-    &[
-        ("Get a wrong answer", &[]),
-        ("Tune the vector index", &["Recall is at least 99 %", "A search reads at most 5 pages"]),
-        (
-            "Tune the LSM tree",
-            &["Write amplification is at most 2.5", "A read needs at most 3 pages"],
-        ),
-    ],
-);
-
-const CHALLENGES: &[Challenge] = &[
-    Challenge {
-        key: "wrong-answer",
-        ask: "These stores forget their indexes when they write. Make a store give a wrong answer.",
-        task: Task {
-            from: "nine-stores&mistake=forgotten-index&requests=0",
-            goals: &[Break(SAME)],
-            may: &["write", "ask", "open"],
-            moves: 6,
-            steps: 10,
-        },
-        guess: None,
-        hint: "Write a new order first. Your next query is about that order. Choose one that uses an index.",
-        why: "The table has the new order, but the index does not. A store that trusts its index never reads that row.",
-    },
-    Challenge {
-        key: "recall",
-        ask: "Recall is the share of the most similar orders found. Set Probes to reach 99 % in at most 5 pages.",
-        task: Task {
-            from: "shop&probes=1",
-            goals: &[AtLeast("recall", 99.0), AtMost("similar_pages", 5.0)],
-            may: &["probes="],
-            moves: 1,
-            steps: 2,
-        },
-        guess: Some(Guess {
-            ask: "A vector index reads the two nearest cells. Does it always find the five nearest orders?",
-            scene: "shop",
-            yes: AtLeast("recall", 100.0),
-        }),
-        hint: "An order near a corner of its cell has neighbours in several cells.",
-        why: "Up to four cells meet at a corner. Each further probe costs a page, and finds fewer new neighbours.",
-    },
-    Challenge {
-        key: "fewer-writes",
-        ask: "Tune the LSM tree. Bring its write amplification down to 2.5, with at most 3 pages per read.",
-        task: Task {
-            from: "two-trees",
-            goals: &[AtMost("lsm_amplification", 2.5), AtMost("lsm_pages", 3.0), Keep(SAME)],
-            may: &["compaction=", "ratio=", "memory="],
-            moves: 2,
-            steps: 80,
-        },
-        guess: Some(Guess {
-            ask: "With leveled compaction, does a Size ratio of 9 write fewer pages than a ratio of 3?",
-            scene: "two-trees&ratio=9",
-            yes: AtMost("lsm_amplification", 2.99),
-        }),
-        hint: "Leveled compaction rewrites a level’s run at each merge. The other kind waits until the level is full.",
-        why: "Tiered compaction writes an order at most once for each level, but leaves more runs to search. With \
-              so few orders, a Size ratio of 2 is enough too. So is more Memory, which saves merges.",
-    },
-];
-
-pub const ANSWERS: &[(&str, &str)] = &[
-    (
-        "recall",
-        "A near order can lie in a third cell, which the index does not read. So the search is approximate.",
-    ),
-    (
-        "fewer-writes",
-        "There are fewer levels, but each flush rewrites a larger run. The write amplification rises from 3 to 5.",
-    ),
-];
-
-pub const SCENARIO: Scenario = Scenario::new(
-    "compare orders per-customer sort-key requests mix-order mix-customer mix-sum mix-hour mix-friends mix-word \
+    scenario: Scenario::new(
+        "compare orders per-customer sort-key requests mix-order mix-customer mix-sum mix-hour mix-friends mix-word \
      mix-similar mix-write",
-    &[Work::Count("answers")],
-);
-
-pub(super) const PLAY: Play =
-    Play { preset: "by-hand", param: "indexes", tested_by: &[(SAME, &[Counted("answers", 1)])] };
+        &[Work::Count("answers")],
+    ),
+    ..Practice::NONE
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

@@ -2,24 +2,32 @@
 
 use super::examples::Example;
 use super::lesson::sources::BERENSON;
-use super::model::{Action, Isolation, State};
+use super::model::{Isolation, State};
 use super::params::{Order, PARAMS, SETTINGS, Settings};
 use super::program::{NAMES, Reading};
 use super::properties::*;
 use super::rules::{Engine, Level};
 use super::sql::Sql;
-use super::{grids, lesson, published, rules, story, user_program};
-use kernel::Param;
-use lab_kit::check::grid::Grid;
-use lab_kit::check::{Counter, Coverage, Mean, Mistake, Trial};
-use lab_kit::guide::{Guide, Scenario, Usage};
+use super::{grids, lesson, published, rules, story};
+use lab_kit::check::{Coverage, Mean, Mistake, Price, Trial, Unsearched};
 use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 use std::borrow::Cow;
 
 lab_kit::presets! { PARAMS;
+    ["Start here"]
     "cooks", "Two cooks", "seed=1",
         "One cook runs after the other. Press a column to change the order.";
+    "by-hand", "Two payments, by hand", "program=lost-update&level=read-committed&by-hand=on",
+        "The account x has 100. Ann pays in 30, and Bob 20. Run their statements in any order.";
+    "random", "Random orders", "program=lost-update&level=read-committed&order=random&seed=1",
+        "Chance picks each statement. On Many runs, “Measure my run from Play” shows how often an update is lost.";
+    "own", "Your own transactions",
+        "program=own&level=read-committed&order=worst&a1=read-x&a2=if-at-least&a2n=40&a3=add-x&a3n=-40\
+         &b1=read-x&b2=if-at-least&b2n=30&b3=add-x&b3n=-30",
+        "Write transactions below the player, and see which level keeps them right.";
+
+    ["Anomalies"]
     "dirty-read", "Dirty read", "program=dirty-read&level=read-uncommitted&engine=locks&order=worst",
         "Bob reads a payment that Ann then rolls back.";
     "non-repeatable-read", "Non-repeatable read",
@@ -33,25 +41,21 @@ lab_kit::presets! { PARAMS;
         "Each cook sees the other on duty, and both leave.";
     "read-only-anomaly", "Read-only anomaly", "program=read-only-anomaly&order=worst",
         "Bob’s report shows enough money, yet Cleo pays the fee for a debt.";
+
+    ["Fixes"]
     "snapshot", "A snapshot", "program=read-skew&order=worst",
         "Ann reads the rows of one moment while Bob moves money.";
     "serializable", "Serializable by versions", "level=serializable&order=worst",
         "No statement waits. The database aborts the second transaction.";
     "serializable-by-locks", "Serializable by locks", "level=serializable&engine=locks&order=worst",
         "Each cook waits for the other’s read lock, and the database ends the deadlock.";
-    "random", "Random orders", "program=lost-update&level=read-committed&order=random&seed=1",
-        "Chance picks each statement. On Many runs, “Measure my run from Play” shows how often an update is lost.";
+
+    ["Surprises"]
     "higher-level", "A higher level breaks it", "program=locked-booking&level=repeatable-read&order=worst",
         "Bob’s snapshot is older than his lock, so he misses Ann’s booking. Read committed is right.";
     "same-value", "A no-op update",
         "program=same-value&level=repeatable-read&engine=innodb&order=worst",
         "Ann sets x to 70, and then reads 50. InnoDB has added no version for her.";
-    "own", "Your own transactions",
-        "program=own&level=read-committed&order=worst&a1=read-x&a2=if-at-least&a2n=40&a3=add-x&a3n=-40\
-         &b1=read-x&b2=if-at-least&b2n=30&b3=add-x&b3n=-30",
-        "Write transactions below the player, and see which level keeps them right.";
-    "by-hand", "Two payments, by hand", "program=lost-update&level=read-committed&by-hand=on",
-        "The account x has 100. Ann pays in 30, and Bob 20. Run their statements in any order.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -134,145 +138,48 @@ fn lost_share(params: &[i64]) -> Result<f64, Cow<'static, str>> {
     Ok(100.0 * (1.0 - 2.0 / f64::from(1 << statements)))
 }
 
-/// The words for a statement of the reader's own program.
-const STATEMENTS: &[&str] = &[
-    "none",
-    "read x",
-    "read y",
-    "search",
-    "lock x",
-    "lock y",
-    "if at least N",
-    "if below N",
-    "if no rows",
-    "set x to N",
-    "set y to N",
-    "add N to x",
-    "add N to y",
-    "set x from x",
-    "set x from y",
-    "set y from x",
-    "set y from y",
-    "insert",
-    "delete x",
-    "delete y",
-    "rollback",
-];
-
 impl Lab for Isolation {
-    const CARD: Card = Card {
-        slug: "isolation",
-        title: lesson::TITLE,
-        question: "What can two transactions do to each other, and which level prevents it?",
-        chapter: crate::TITLE,
-        injected_fault: "Plays the statements in their worst order",
-        check: Some("Does every order of the statements give the results of a serial order?"),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "isolation",
+            title: lesson::TITLE,
+            question: "What can two transactions do to each other, and which level prevents it?",
+            chapter: crate::TITLE,
+            check: Some("Does every order of the statements give the results of a serial order?"),
+            picture: "Two transactions read and write the versions of a few rows.",
+            ..Card::NONE
+        },
+        params: PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: story::GUIDE,
+        practice: story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            coverage: COVERAGE,
+            unsearched: &[Unsearched { param: "order", under: "" }],
+            prices: &[
+                Price {
+                    situation: REFUSED,
+                    text: "The database can abort a transaction, which must then run again.",
+                },
+                Price {
+                    situation: DEADLOCK,
+                    text: "A deadlock can occur, and its victim must run again.",
+                },
+            ],
+            grids: grids::GRIDS,
+            trials: TRIALS,
+            counts: published::COUNTS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec { formulas: FORMULAS, ..MeasureSpec::NONE },
+        ..Spec::NONE
     };
-    const PICTURE: &'static str = "Two transactions read and write the versions of a few rows.";
-    const PARAMS: &'static [Param] = PARAMS;
-    const CHOICES: &[(&str, &[&str])] = &[
-        (
-            "program",
-            &[
-                "dirty read",
-                "non-repeatable read",
-                "phantom",
-                "lost update",
-                "increments",
-                "read skew",
-                "write skew",
-                "double booking",
-                "read-only anomaly",
-                "your own",
-                "dirty write",
-                "intermediate read",
-                "circular flow",
-                "vanishing transaction",
-                "phantom delete",
-                "skewed search",
-                "skewed delete",
-                "swap",
-                "two ids",
-                "receipts",
-                "locked booking",
-                "same value",
-            ],
-        ),
-        (
-            "level",
-            &[
-                "read uncommitted",
-                "read committed",
-                "cursor stability",
-                "repeatable read",
-                "snapshot",
-                "serializable",
-            ],
-        ),
-        ("engine", &["versions (PostgreSQL)", "locks (SQL Server)", "InnoDB"]),
-        ("reads", &["plain", "FOR UPDATE", "cursor"]),
-        ("mistake", &["none", "short write locks", "no deadlock detection"]),
-        ("a1", STATEMENTS),
-        ("a2", STATEMENTS),
-        ("a3", STATEMENTS),
-        ("a4", STATEMENTS),
-        ("a5", STATEMENTS),
-        ("b1", STATEMENTS),
-        ("b2", STATEMENTS),
-        ("b3", STATEMENTS),
-        ("b4", STATEMENTS),
-        ("b5", STATEMENTS),
-        ("c1", STATEMENTS),
-        ("c2", STATEMENTS),
-        ("c3", STATEMENTS),
-        ("c4", STATEMENTS),
-        ("c5", STATEMENTS),
-    ];
-    const EDITED_PARAMS: usize = user_program::PARAMS.len() + 1;
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Start here", &["by-hand", "cooks", "random", "own"]),
-        (
-            "Anomalies",
-            &[
-                "dirty-read",
-                "non-repeatable-read",
-                "phantom",
-                "lost-update",
-                "write-skew",
-                "read-only-anomaly",
-            ],
-        ),
-        ("Fixes", &["snapshot", "serializable", "serializable-by-locks"]),
-        ("Surprises", &["higher-level", "same-value"]),
-    ];
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const UNSEARCHED: &'static [(&'static str, &'static str)] = &[("order", "")];
-    const GUIDE: Guide = story::GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = story::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = story::ANSWERS;
-    const SCENARIO: Scenario = story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("play the worst order", "Does this level prevent the anomaly?");
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&["run-a", "run-b"]));
-    const PLAY: lab_kit::guide::Play = story::PLAY;
-    const COVERAGE: Coverage = COVERAGE;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const COUNTS: &'static [Counter] = published::COUNTS;
-    const GRIDS: &'static [Grid] = grids::GRIDS;
-    const FORMULAS: &'static [Formula] = FORMULAS;
-    const PRICES: &'static [(&'static str, &'static str)] = &[
-        (REFUSED, "The database can abort a transaction, which must then run again."),
-        (DEADLOCK, "A deadlock can occur, and its victim must run again."),
-    ];
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Isolation::new(params)
-    }
-
-    fn injected_fault(&self, _: &State) -> Option<Action> {
-        Some(Action::Worst)
     }
 
     fn speed(&self) -> Option<f64> {

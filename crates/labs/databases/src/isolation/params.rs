@@ -21,22 +21,32 @@ kernel::params! {
     #[derive(Clone, Debug, PartialEq)]
     pub struct Settings {
         /// The transactions. Most programs have the name of their anomaly. Write your own below the player.
-        major program: Example = Example::WriteSkew as i64, Example::RANGE, "Program";
+        major program: Example = Example::WriteSkew as i64, Example::RANGE, "Program",
+            labels: &["dirty read", "non-repeatable read", "phantom", "lost update", "increments", "read skew",
+                "write skew", "double booking", "read-only anomaly", "your own", "dirty write",
+                "intermediate read", "circular flow", "vanishing transaction", "phantom delete",
+                "skewed search", "skewed delete", "swap", "two ids", "receipts", "locked booking",
+                "same value"];
         /// The isolation level of all transactions.
-        major level: Level = Level::Snapshot as i64, Level::RANGE, "Level";
+        major level: Level = Level::Snapshot as i64, Level::RANGE, "Level",
+            labels: &["read uncommitted", "read committed", "cursor stability", "repeatable read", "snapshot",
+                "serializable"];
         /// How the database keeps transactions apart: by versions as PostgreSQL, by locks as SQL Server, or as MySQL’s
         /// InnoDB.
-        major engine: Engine = 0, Engine::RANGE, "Engine";
+        major engine: Engine = 0, Engine::RANGE, "Engine",
+            labels: &["versions (PostgreSQL)", "locks (SQL Server)", "InnoDB"];
         /// Whose statement runs next: one transaction after the other, an order that goes wrong if any does, or by
         /// chance.
         major order: Order = 0, Order::RANGE, "Order";
         /// The kind of each SELECT. FOR UPDATE locks the rows that it finds. Only cursor stability treats a cursor
         /// differently.
-        major reads: Reading = 0, Reading::RANGE, "Reads";
+        major reads: Reading = 0, Reading::RANGE, "Reads",
+            labels: &["plain", "FOR UPDATE", "cursor"];
         /// Whether a transaction without writes is declared READ ONLY, which avoids some needless aborts.
         minor read_only: bool = 0, Switch, "Declare read-only";
         /// A rule that the database leaves out.
-        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "short write locks", "no deadlock detection"];
     }
 }
 
@@ -51,11 +61,10 @@ pub const PARAMS: &[Param] = &{
     let by_hand = Param {
         key: "by-hand",
         label: "Statements by hand",
-        unit: "",
+
         help: "A statement runs only when you ask for it.",
-        range: Switch,
-        default: 0,
-        major: false,
+        rank: kernel::Rank::Hidden,
+        ..Param::NONE
     };
     let mut all = [by_hand; BY_HAND + 1];
     let (settings, statements) = all.split_at_mut(BY_HAND).0.split_at_mut(SETTINGS);

@@ -6,11 +6,15 @@ use super::rules::Level;
 use super::sql::{Sql, serial_order};
 use super::step::{Anomaly, Reply, Step};
 use kernel::{Machine, Model, Tone};
-use lab_kit::steps::{Outcome, Script, Steps, Switch, frame};
+use lab_kit::play::{Outcome, Play, Script, Switch, frame};
 
 const NEXT: &str = "Choose whose statement runs next.";
 
-pub(super) const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("serializable"),
+    param: "level",
+    buttons: &["run-a", "run-b"],
     switch: Some(Switch {
         param: "level",
         values: [
@@ -18,11 +22,17 @@ pub(super) const STEPS: Steps = Steps {
             (Level::Serializable as i64, "Serializable"),
         ],
     }),
-    script: Some("serializable"),
-    ..Steps::new(outcome, fault, "lost-update")
+    outcome,
+    fault,
+    question: "lost-update",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<Isolation>(|_, _| Some(Action::Worst));
+    }
     script.settle()?;
     let frame = script.frame::<Isolation>()?;
     let (lab, action) = (frame.model, Action::Interleave);

@@ -5,13 +5,14 @@ use super::properties::{
     ALL_COMMIT, DEADLOCK, NO_DIRTY_READ, NO_LOST_UPDATE, NO_PHANTOM, OLD_VERSION, REFUSED,
     REPEATABLE, SERIAL, WAITS,
 };
-use lab_kit::guide::Evidence::Seen;
-use lab_kit::guide::Go::{self, From, InjectedFault, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{self, From, InjectFault, Said, Skip, Tab, Touch};
 use lab_kit::guide::Goal::{Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::Seen;
+use lab_kit::play::Tested;
 
 const BEGIN: Go = Said("a round begins");
 const END: Go = Said("the round ends");
@@ -123,8 +124,86 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
+const CHALLENGES: &[Challenge] = &[
+    Challenge {
+        key: "empty-kitchen",
+        title: "Empty the kitchen",
+        ask: "Press a column to run its next statement. Make both cooks leave.",
+        task: Task {
+            from: "cooks",
+            goals: &[Break(SERIAL)],
+            may: &["run-", "!fire"],
+            moves: 9,
+            steps: 10,
+        },
+        goal_texts: &[],
+        guess: Some(Guess {
+            ask: "Both cooks read before either one writes. Does snapshot isolation stop one of them?",
+            scene: "write-skew",
+            yes: Keep(SERIAL),
+            why: "Snapshot isolation aborts a transaction only if two write the same row. The cooks write different rows.",
+        }),
+        hint: "Let Bob read before Ann commits.",
+        why: "Each cook’s snapshot shows the other on duty. They write different rows, so nothing conflicts.",
+    },
+    Challenge {
+        key: "keep-both",
+        title: "Keep both payments",
+        ask: "Make both payments count. Neither transaction may be aborted.",
+        task: Task {
+            from: "lost-update",
+            goals: &[Keep(NO_LOST_UPDATE), See(ALL_COMMIT)],
+            may: &["level=", "engine=", "reads="],
+            moves: 2,
+            steps: 8,
+        },
+        goal_texts: &[],
+        guess: Some(Guess {
+            ask: "Does repeatable read prevent this lost update in MySQL’s InnoDB?",
+            scene: "lost-update&level=repeatable-read&engine=innodb",
+            yes: Keep(NO_LOST_UPDATE),
+            why: "InnoDB reads from a snapshot, but writes to the newest row. It does not check whether that \
+         row has changed.",
+        }),
+        hint: "A higher level aborts one of them. Make the second reader wait instead.",
+        why: "SELECT … FOR UPDATE locks the row. Bob waits until Ann commits, and then reads her value.",
+    },
+    Challenge {
+        key: "impossible-report",
+        title: "An impossible report",
+        ask: "Ann pays in 20. Cleo takes out 10, and pays a fee if the money is short. Make Bob’s report \
+              show Ann’s 20 and no withdrawal, while Cleo still pays the fee.",
+        task: Task {
+            from: "read-only-anomaly&order=serial",
+            goals: &[Break(SERIAL)],
+            may: &["run-", "!fire"],
+            moves: 10,
+            steps: 11,
+        },
+        goal_texts: &[],
+        guess: None,
+        hint: "Cleo must miss Ann’s payment. Bob must see that payment, and miss Cleo’s.",
+        why: "Cleo paid the fee, so she came before Ann. Bob saw Ann’s payment without Cleo’s, so \
+              Ann came before Cleo. Both cannot be true.",
+    },
+];
+
+const WRITE_SKEW: Stop = Stop::new(
+    &[From("cooks"), InjectFault, END],
+    Law(SERIAL),
+    "Under snapshot isolation both cooks commit, and no cook is on duty.",
+);
+
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: SERIAL, by: &[Seen(WAITS), Seen(DEADLOCK), Seen(REFUSED), Seen(OLD_VERSION)] },
+    Tested { law: NO_DIRTY_READ, by: &[Seen(WAITS), Seen(OLD_VERSION)] },
+    Tested { law: REPEATABLE, by: &[Seen(WAITS), Seen(OLD_VERSION)] },
+    Tested { law: NO_PHANTOM, by: &[Seen(WAITS), Seen(OLD_VERSION)] },
+    Tested { law: NO_LOST_UPDATE, by: &[Seen(WAITS), Seen(REFUSED)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
         "A non-repeatable read",
         "A phantom",
         "One level, two engines",
@@ -136,95 +215,8 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "Needless aborts",
         "Three databases compared",
     ],
-    &[("Empty the kitchen", &[]), ("Keep both payments", &[]), ("An impossible report", &[])],
-);
-
-const CHALLENGES: &[Challenge] = &[
-    Challenge {
-        key: "empty-kitchen",
-        ask: "Press a column to run its next statement. Make both cooks leave.",
-        task: Task {
-            from: "cooks",
-            goals: &[Break(SERIAL)],
-            may: &["run-", "!fire"],
-            moves: 9,
-            steps: 10,
-        },
-        guess: Some(Guess {
-            ask: "Both cooks read before either one writes. Does snapshot isolation stop one of them?",
-            scene: "write-skew",
-            yes: Keep(SERIAL),
-        }),
-        hint: "Let Bob read before Ann commits.",
-        why: "Each cook’s snapshot shows the other on duty. They write different rows, so nothing conflicts.",
-    },
-    Challenge {
-        key: "keep-both",
-        ask: "Make both payments count. Neither transaction may be aborted.",
-        task: Task {
-            from: "lost-update",
-            goals: &[Keep(NO_LOST_UPDATE), See(ALL_COMMIT)],
-            may: &["level=", "engine=", "reads="],
-            moves: 2,
-            steps: 8,
-        },
-        guess: Some(Guess {
-            ask: "Does repeatable read prevent this lost update in MySQL’s InnoDB?",
-            scene: "lost-update&level=repeatable-read&engine=innodb",
-            yes: Keep(NO_LOST_UPDATE),
-        }),
-        hint: "A higher level aborts one of them. Make the second reader wait instead.",
-        why: "SELECT … FOR UPDATE locks the row. Bob waits until Ann commits, and then reads her value.",
-    },
-    Challenge {
-        key: "impossible-report",
-        ask: "Ann pays in 20. Cleo takes out 10, and pays a fee if the money is short. Make Bob’s report \
-              show Ann’s 20 and no withdrawal, while Cleo still pays the fee.",
-        task: Task {
-            from: "read-only-anomaly&order=serial",
-            goals: &[Break(SERIAL)],
-            may: &["run-", "!fire"],
-            moves: 10,
-            steps: 11,
-        },
-        guess: None,
-        hint: "Cleo must miss Ann’s payment. Bob must see that payment, and miss Cleo’s.",
-        why: "Cleo paid the fee, so she came before Ann. Bob saw Ann’s payment without Cleo’s, so \
-              Ann came before Cleo. Both cannot be true.",
-    },
-];
-
-pub const ANSWERS: &[(&str, &str)] = &[
-    (
-        "empty-kitchen",
-        "Snapshot isolation aborts a transaction only if two write the same row. The cooks write different rows.",
-    ),
-    (
-        "keep-both",
-        "InnoDB reads from a snapshot, but writes to the newest row. It does not check whether that \
-         row has changed.",
-    ),
-];
-
-pub const SCENARIO: Scenario =
-    Scenario::new(super::user_program::WORKLOAD, &[Work::Count("commits")]);
-
-const WRITE_SKEW: Stop = Stop::new(
-    &[From("cooks"), InjectedFault, END],
-    Law(SERIAL),
-    "Under snapshot isolation both cooks commit, and no cook is on duty.",
-);
-
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "level",
-    tested_by: &[
-        (SERIAL, &[Seen(WAITS), Seen(DEADLOCK), Seen(REFUSED), Seen(OLD_VERSION)]),
-        (NO_DIRTY_READ, &[Seen(WAITS), Seen(OLD_VERSION)]),
-        (REPEATABLE, &[Seen(WAITS), Seen(OLD_VERSION)]),
-        (NO_PHANTOM, &[Seen(WAITS), Seen(OLD_VERSION)]),
-        (NO_LOST_UPDATE, &[Seen(WAITS), Seen(REFUSED)]),
-    ],
+    scenario: Scenario::new(super::user_program::WORKLOAD, &[Work::Count("commits")]),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

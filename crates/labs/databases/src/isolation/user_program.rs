@@ -1,5 +1,5 @@
 //! The reader's own transactions. Each statement is two parameters, a kind and a number. So links, searches,
-//! sweeps and the command line take them as they are. `Lab::EDITED_PARAMS` keeps them out of the page's lists, and the
+//! sweeps and the command line take them as they are. They are hidden from the page's lists, and the
 //! lab's editor turns them.
 
 use super::program::Filter::{AtLeast, Id};
@@ -41,9 +41,34 @@ kernel::choices! {
     }
 }
 
+/// The words for a statement of the reader's own program.
+const STATEMENTS: &[&str] = &[
+    "none",
+    "read x",
+    "read y",
+    "search",
+    "lock x",
+    "lock y",
+    "if at least N",
+    "if below N",
+    "if no rows",
+    "set x to N",
+    "set y to N",
+    "add N to x",
+    "add N to y",
+    "set x from x",
+    "set x from y",
+    "set y from x",
+    "set y from y",
+    "insert",
+    "delete x",
+    "delete y",
+    "rollback",
+];
+
 const fn param(key: &'static str, label: &'static str, range: Range, default: i64) -> Param {
     let help = "A part of your own program, which the editor below the player sets.";
-    Param { key, label, unit: "", help, range, default, major: false }
+    Param { key, label, help, range, default, rank: kernel::Rank::Hidden, ..Param::NONE }
 }
 
 macro_rules! statement_params {
@@ -53,7 +78,10 @@ macro_rules! statement_params {
             param("x", "First value of x", NUMBERS, 50),
             param("y", "First value of y", NUMBERS, 50),
             $($(
-                param(concat!($initial, $place), concat!($name, "’s statement ", $place), Kind::RANGE, 0),
+                Param {
+                    labels: STATEMENTS,
+                    ..param(concat!($initial, $place), concat!($name, "’s statement ", $place), Kind::RANGE, 0)
+                },
                 param(concat!($initial, $place, "n"), concat!("N of ", $name, "’s statement ", $place), NUMBERS, 0),
             )+)+
         ];

@@ -1,24 +1,25 @@
 //! Card, presets, mistakes and trials.
 
 use super::lesson::sources::DBLOG;
-use super::messages::Action;
 use super::migration::Progress;
 use super::names::{Side, capital};
 use super::params::{Capture, LiveMigration, Mistake as Rule};
 use super::properties::*;
 use super::state::State;
 use super::{formulas, lesson, story};
+use kernel::Budget;
 use kernel::sweep::Length;
-use kernel::{Budget, Param};
 use lab_kit::check::grid::{Axis, Claim, Grid};
-use lab_kit::check::{Coverage, Mean, Mistake, Small, Trial};
-use lab_kit::guide::{Guide, Scenario, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use lab_kit::check::{BudgetName, Coverage, Mean, Mistake, Price, Small, Trial};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { LiveMigration::PARAMS;
+    ["The migration"]
     "seven-steps", "Seven steps", "seed=0",
         "The table moves while two clients write. Press a row to change it.";
+    "step-by-step", "Move it yourself", "plan=by-hand&change-rate=0&rows=4&seed=1",
+        "A shop’s table must move to a new database in seven steps. Step 1, the capture, is running. Change a row, \
+         and follow that change.";
     "by-hand", "The steps by hand", "plan=by-hand&writes=200&seed=1",
         "Press the steps in any order, and see which orders lose a write.";
     "trigger", "Capture by trigger", "capture=trigger&seed=1",
@@ -28,6 +29,8 @@ lab_kit::presets! { LiveMigration::PARAMS;
          Choose the time to catch up.";
     "way-back", "Rollback", "plan=way-back&seed=1",
         "After the cutover the stream runs backwards, so the proxy can switch back.";
+
+    ["Mistakes"]
     "copy-first", "Backfill before capture", "mistake=copy-first&seed=6",
         "A row changes after its copy and before the capture starts.";
     "copy-overwrites", "The backfill comes late", "mistake=copy-overwrites&seed=5",
@@ -42,6 +45,8 @@ lab_kit::presets! { LiveMigration::PARAMS;
         "A client still points at the proxy when it is removed.";
     "no-way-back", "No rollback", "plan=way-back&mistake=no-reverse-capture&seed=1",
         "The old database misses every write since the cutover.";
+
+    ["Two databases side by side"]
     "strangler", "Ten per cent of the users", "plan=strangler&rows=3&writes=200&seed=2",
         "One user in ten reads from the new database, and stays there.";
     "strangler-by-request", "Ten per cent of the requests",
@@ -53,9 +58,6 @@ lab_kit::presets! { LiveMigration::PARAMS;
     "services", "Shared or own databases", "plan=services&writes=400&seed=1",
         "The same faults hit both designs. On Many runs, press “Measure my run from Play”. \
          Choose the availability of a chain.";
-    "step-by-step", "Move it yourself", "plan=by-hand&change-rate=0&rows=4&seed=1",
-        "A shop’s table must move to a new database in seven steps. Step 1, the capture, is running. Change a row, \
-         and follow that change.";
 }
 
 const SMALL: Small = Small {
@@ -69,10 +71,10 @@ const SMALL: Small = Small {
 
 const COVERAGE: Coverage = Coverage {
     size: &["rows", "writes"],
-    workload: &[("removals of the old database", "removal of the old database")],
-    faults: &[
-        ("crashes of a client", "crash of a client"),
-        ("restarts of the stream", "restart of the stream"),
+    budgets: &[
+        BudgetName::work("removals of the old database", "removal of the old database"),
+        BudgetName::fault("crashes of a client", "crash of a client"),
+        BudgetName::fault("restarts of the stream", "restart of the stream"),
     ],
     mistakes: &[
         Mistake::new("mistake=copy-first", "none", "The capture starts after the backfill."),
@@ -211,98 +213,56 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for LiveMigration {
-    const CARD: Card = Card {
-        slug: "live-migration",
-        title: lesson::TITLE,
-        question: "How does a shop move to another database while its clients keep writing?",
-        chapter: crate::TITLE,
-        injected_fault: "Changes the row that the copier carries, or renames a shared column",
-        check: Some("Can a write at the wrong moment get lost?"),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "live-migration",
+            title: lesson::TITLE,
+            question: "How does a shop move to another database while its clients keep writing?",
+            chapter: crate::TITLE,
+            check: Some("Can a write at the wrong moment get lost?"),
+            picture: "A copier and a stream of changes fill a new table, and a proxy switches to it.",
+            ..Card::NONE
+        },
+        params: LiveMigration::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: story::GUIDE,
+        practice: story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(SMALL),
+            coverage: COVERAGE,
+            prices: &[
+                Price { situation: HELD, text: "Writes can wait during the cutover." },
+                Price {
+                    situation: STALE,
+                    text: "A user can miss a write that is already acknowledged.",
+                },
+                Price {
+                    situation: NEIGHBOUR,
+                    text: "On a shared database, one service’s fault can stop the others.",
+                },
+                Price {
+                    situation: CHAIN,
+                    text: "With a database each, any one outage stops a call through all services.",
+                },
+            ],
+            grids: GRIDS,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::steps(20_000),
+            families: &[&["met_both", "went_back"], &["shared_up", "chain_up"]],
+            formulas: formulas::FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PICTURE: &'static str =
-        "A copier and a stream of changes fill a new table, and a proxy switches to it.";
-    const PARAMS: &'static [Param] = LiveMigration::PARAMS;
-    const CHOICES: &[(&str, &[&str])] = &[
-        (
-            "plan",
-            &[
-                "seven steps",
-                "steps by hand",
-                "cutover and rollback",
-                "strangler fig",
-                "CQRS",
-                "a database per service",
-            ],
-        ),
-        ("capture", &["log", "trigger", "dual writes"]),
-        (
-            "mistake",
-            &[
-                "none",
-                "backfill before capture",
-                "copier overwrites rows",
-                "changes read by id",
-                "cutover too early",
-                "proxy removed too early",
-                "no reverse capture",
-                "position saved first",
-            ],
-        ),
-    ];
-    const ZEROS: &[(&str, &str)] = &[("change-rate", "writes only by hand")];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        (
-            "The migration",
-            &["step-by-step", "seven-steps", "by-hand", "trigger", "catch-up", "way-back"],
-        ),
-        (
-            "Mistakes",
-            &[
-                "copy-first",
-                "copy-overwrites",
-                "dual-writes",
-                "read-by-id",
-                "early-switch",
-                "early-removal",
-                "no-way-back",
-            ],
-        ),
-        ("Two databases side by side", &["strangler", "strangler-by-request", "cqrs", "services"]),
-    ];
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const GUIDE: Guide = story::GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = story::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = story::ANSWERS;
-    const SCENARIO: Scenario = story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("change the row that is being copied", "Does the new database get the change?");
-    const USAGE: Usage = super::play::USAGE;
-    const PLAY: lab_kit::guide::Play = story::PLAY;
-    const SMALL: Option<Small> = Some(SMALL);
-    const COVERAGE: Coverage = COVERAGE;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const GRIDS: &'static [Grid] = GRIDS;
-    const MEASURE: Length = Length::steps(20_000);
-    const FORMULAS: &'static [Formula] = formulas::FORMULAS;
-    const FAMILIES: &'static [&'static [&'static str]] =
-        &[&["met_both", "went_back"], &["shared_up", "chain_up"]];
-    const PRICES: &'static [(&'static str, &'static str)] = &[
-        (HELD, "Writes can wait during the cutover."),
-        (STALE, "A user can miss a write that is already acknowledged."),
-        (NEIGHBOUR, "On a shared database, one service’s fault can stop the others."),
-        (CHAIN, "With a database each, any one outage stops a call through all services."),
-    ];
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Self::try_read(params)
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        Some(state.migration().map_or(Action::Rename, |state| {
-            Action::Write(state.copier.chunk.first().map_or(0, |value| value.row))
-        }))
     }
 
     fn speed(&self) -> Option<f64> {

@@ -56,14 +56,20 @@ kernel::params! {
     #[derive(Clone, Debug, PartialEq)]
     pub struct LiveMigration {
         /// What the run does: a migration in seven steps, or one of the designs that use the same parts.
-        major plan: Plan = 0, Plan::RANGE, "Plan";
+        major plan: Plan = 0, Plan::RANGE, "Plan",
+            labels: &["seven steps", "steps by hand", "cutover and rollback", "strangler fig", "CQRS",
+                "a database per service"];
         /// How a write reaches the other database: from the log, from a table that a trigger fills, or from the client.
-        major capture: Capture = 0, Capture::RANGE, "Capture";
+        major capture: Capture = 0, Capture::RANGE, "Capture",
+            labels: &["log", "trigger", "dual writes"];
         /// The rule that is left out. Reading by id needs a trigger. The plan “seven steps” can show each mistake.
-        major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "backfill before capture", "copier overwrites rows", "changes read by id",
+                "cutover too early", "proxy removed too early", "no reverse capture", "position saved first"];
         /// How many writes the clients send each second, on average. At 0, only you write, and a migration by hand
         /// begins with its capture running.
-        major change_rate: u32 = 1, Linear(0, 20), "Change rate", "/s";
+        major change_rate: u32 = 1, Linear(0, 20), "Change rate", "/s",
+            zero: "writes only by hand";
         /// How many changes of the stream the other database applies each second.
         major apply_rate: u32 = 2, Linear(1, 20), "Apply rate", "/s";
         /// How many writes the clients send in all. Under the plan “a database per service”, how many requests each

@@ -5,18 +5,27 @@ use super::messages::{Action, Carrier, Fact};
 use super::migration::{Difference, Migration, Progress};
 use super::names::{ROWS, Side, Step, Value, capital};
 use super::params::{Capture, LiveMigration, Mistake};
+use super::state::State;
 use kernel::{Frame, Machine, Tone};
-use lab_kit::guide::Usage;
-use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
-const STEPS: Steps =
-    Steps { script: Some("seven-steps"), ..Steps::new(outcome, fault, "seven-steps") };
-
-pub(super) const USAGE: Usage = STEPS
-    .with(Usage::of(&["write-soup", "step-1|step-2|step-3|step-4|step-5|step-6|step-7|go-back"]));
+pub const PLAY: Play = Play {
+    preset: "step-by-step",
+    script: Some("seven-steps"),
+    param: "capture",
+    buttons: &["write-soup", "step-1|step-2|step-3|step-4|step-5|step-6|step-7|go-back"],
+    outcome,
+    fault,
+    question: "seven-steps",
+    tested: super::story::TESTED,
+    ..Play::NONE
+};
 
 /// Writes the first row while the copier carries it. Once the rows are copied, it does so during the cutover.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let frame = script.frame::<LiveMigration>()?;
     let progress = frame.state.migration().filter(|it| !it.is_returning)?.progress;
@@ -42,6 +51,12 @@ fn fault(script: &mut Script) -> Option<String> {
         ]
         .concat(),
     )
+}
+
+fn plain_fault(_: &LiveMigration, state: &State) -> Option<Action> {
+    Some(state.migration().map_or(Action::Rename, |state| {
+        Action::Write(state.copier.chunk.first().map_or(0, |value| value.row))
+    }))
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
@@ -212,8 +227,8 @@ mod tests {
             let mut run =
                 LAB.scripted(scene, &Vec::from_iter(presses.iter().map(|it| (*it, 60_000))));
             if is_broken {
-                STEPS.fault_at(LAB.entry(), run.machine()).unwrap().take(&mut run).unwrap();
-                STEPS.finish(LAB.entry(), &mut run);
+                LAB.entry().fault(run.machine()).unwrap().take(&mut run).unwrap();
+                PLAY.finish(LAB.entry(), &mut run);
             }
             let text = outcome(run.machine()).unwrap().text;
             assert!(text.contains(words), "{text}");

@@ -3,16 +3,17 @@
 use super::lesson;
 use super::params::LiveMigration;
 use super::properties::{ANSWERED, COMPLETE, HELD, KEPT, MONOTONIC, MOVED, STALE};
+use lab_kit::guide::{
+    Challenge, Gesture, Guess, Guide, Hazard, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
+};
+use lab_kit::play::Tested;
 
-use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{
-    self, Clock, Do, From, InjectedFault, Judged, Main, Reaches, Said, Skip, Touch,
+    self, Clock, Do, From, InjectFault, Judged, Main, Reaches, Said, Skip, Touch,
 };
 use lab_kit::guide::Goal::{Avoid, Break, Keep, See};
 use lab_kit::guide::Look::{Figure, Law, Stage, Topic};
-use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Hazard, Look, Play, Safeguard, Scenario, Stop, Task, Work,
-};
+use lab_kit::play::Evidence::{Counted, Seen};
 use lab_kit::until;
 
 const DIVERGED: Go =
@@ -155,21 +156,6 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "The backfill is left out",
-        "A skipped change",
-        "A crash between dual writes",
-        "An early cutover",
-        "No rollback",
-        "Catching up with a backlog",
-        "The stream restarts",
-        "Routing by request or by user",
-        "A shared database",
-    ],
-    &[("Lose a write in the backfill", &[]), ("Never back in time", &[]), ("A safe cutover", &[])],
-);
-
 /// A write that comes in this state fails, or goes to a database that nothing captures.
 const MISROUTED: Hazard = Hazard {
     words: "a client’s next write would fail or be lost",
@@ -183,6 +169,7 @@ const MISROUTED: Hazard = Hazard {
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "late-copy",
+        title: "Lose a write in the backfill",
         ask: "This copier overwrites rows. Press one row to change it, at a moment that makes the migration lose your \
               write.",
         task: Task {
@@ -192,16 +179,19 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 60,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "The capture runs before the backfill begins. Can a copier that overwrites rows still lose a write?",
             scene: "copy-overwrites",
             yes: Break(COMPLETE),
+            why: "The copier’s rows age on their way. The stream can overtake them with a newer version.",
         }),
         hint: "Change a row just after the copier has read it, so that the stream arrives first.",
         why: "The stream brings your write first. Then the copier writes the older version over it.",
     },
     Challenge {
         key: "never-back",
+        title: "Never back in time",
         ask: "A tenth of the reads must go to the new database. Change one parameter so that no user goes back in \
               time.",
         task: Task {
@@ -211,16 +201,19 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 1_000,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Only one read in a hundred goes to the new database. Can a user still go back in time?",
             scene: "strangler-by-request&share=1",
             yes: Break(MONOTONIC),
+            why: "One read from the stale database, after one from the fresh database, is enough. It is only rarer.",
         }),
         hint: "Each database alone only moves forwards.",
         why: "Routed by user, all reads of a user go to one database. They may be stale, but never older than before.",
     },
     Challenge {
         key: "cut-over",
+        title: "A safe cutover",
         ask: "The rows are copied, and the stream runs. Press the other five steps. No write may be lost or fail, \
               whenever it comes.",
         task: Task {
@@ -230,6 +223,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 5,
             steps: 300,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Wait until each step is done. The cutover needs both clients at the proxy.",
         why: "The proxy moves both clients at once, and stays until both have left it. Any other order works only \
@@ -237,41 +231,40 @@ const CHALLENGES: &[Challenge] = &[
     },
 ];
 
-pub const ANSWERS: &[(&str, &str)] = &[
-    (
-        "late-copy",
-        "The copier’s rows age on their way. The stream can overtake them with a newer version.",
-    ),
-    (
-        "never-back",
-        "One read from the stale database, after one from the fresh database, is enough. It is only rarer.",
-    ),
-];
-
-pub const SCENARIO: Scenario = Scenario::new(
-    "plan change-rate apply-rate writes rows chunk backlog share reads services availability",
-    &[Work::Count("served")],
-);
-
 const LATE_COPY: Stop = Stop::new(
     &[
         From("mistake=copy-overwrites&writes=1&seed=1"),
         Said("step 2"),
-        InjectedFault,
+        InjectFault,
         Judged(COMPLETE),
     ],
     Law(COMPLETE),
     "The copier overwrites your write with the older row. After the cutover, the write is missing.",
 );
 
-pub(super) const PLAY: Play = Play {
-    preset: "step-by-step",
-    param: "capture",
-    tested_by: &[
-        (COMPLETE, &[Seen(MOVED), Seen(KEPT), Seen(HELD)]),
-        (MONOTONIC, &[Seen(MOVED), Seen(STALE)]),
-        (ANSWERED, &[Counted("served", 1)]),
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: COMPLETE, by: &[Seen(MOVED), Seen(KEPT), Seen(HELD)] },
+    Tested { law: MONOTONIC, by: &[Seen(MOVED), Seen(STALE)] },
+    Tested { law: ANSWERED, by: &[Counted("served", 1)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "The backfill is left out",
+        "A skipped change",
+        "A crash between dual writes",
+        "An early cutover",
+        "No rollback",
+        "Catching up with a backlog",
+        "The stream restarts",
+        "Routing by request or by user",
+        "A shared database",
     ],
+    scenario: Scenario::new(
+        "plan change-rate apply-rate writes rows chunk backlog share reads services availability",
+        &[Work::Count("served")],
+    ),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {
@@ -287,7 +280,7 @@ pub const GUIDE: Guide = Guide {
                   fail, until their teams change their queries.",
             offer: "Count the failures on the shared database",
             without: Stop::new(
-                &[From("services&availability=100"), InjectedFault, Said("requests fail")],
+                &[From("services&availability=100"), InjectFault, Said("requests fail")],
                 Figure("shared_failed"),
                 "No database is down, yet the neighbours on the shared database fail.",
             ),

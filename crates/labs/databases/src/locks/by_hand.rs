@@ -8,7 +8,7 @@ use super::workload::{STAGGER, STEP};
 use crate::lock_table::Owner;
 use kernel::{Cx, Model, Span, nested};
 use lab_kit::Lab;
-use lab_kit::steps::Extension;
+use lab_kit::play::Extension;
 
 /// Who decides the next step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -51,9 +51,6 @@ impl Extension for ByHand {
     type Lab = Locks;
     /// The lab's actions pass through here, because no step may follow them.
     type Action = Action;
-
-    const PARAMS: &'static [&'static str] =
-        &["control", "workload", "transactions", "deadlocks", "release", "managers", "mistake"];
 
     fn build(params: &[i64]) -> Result<Locks, String> {
         Some(Locks::build(params, None)?).filter(|it| it.settings.workload.has_rounds()).ok_or(

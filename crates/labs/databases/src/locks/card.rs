@@ -1,29 +1,32 @@
 //! Card, presets, mistakes and trials.
 
 use super::lesson::sources::ALLOCATOR;
-use super::model::{Action, Locks};
+use super::model::Locks;
 use super::params::{Settings, Workload};
 use super::properties::*;
 use super::state::{Phase, State, deadlock};
 use super::{lesson, metrics, story};
+use kernel::Span;
 use kernel::sweep::Length;
-use kernel::{Param, Span};
 use lab_kit::check::grid::Axis;
 use lab_kit::check::tally::{Published, Tally};
-use lab_kit::check::{Coverage, Mean, Mistake, Small, Trial};
-use lab_kit::guide::{Guide, Scenario, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use lab_kit::check::{BudgetName, Coverage, Mean, Mistake, Price, Small, Trial};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { Settings::PARAMS;
+    ["Locks"]
     "any-two", "Any two operations", "workload=any-two&transactions=2&seed=1",
         "Chance picks the reads and writes of each round. Press a lane to take its next step.";
+    "by-hand", "Two transactions, by hand", "workload=same-order&transactions=2&by-hand=on&seed=1",
+        "Ann and Bob each want to write the row x, and then the row y. Take their steps in any order.";
     "readers", "Shared and exclusive", "workload=report&transactions=3",
         "Two readers share their locks, and the writer waits for both.";
     "shrinking", "Growing and shrinking", "workload=same-order&transactions=2&release=after-last-lock",
         "Ann releases her locks before her commit, so Bob reads her uncommitted write.";
     "not-two-phase", "Not two-phase", "workload=report&transactions=2&release=after-use",
         "Ann releases x before she locks y. Bob changes both rows in between.";
+
+    ["Waiting and starting over"]
     "deadlock", "Deadlock", "workload=crossed&transactions=2",
         "Each transaction holds the row that the other needs. Try each value of Deadlocks.";
     "upgrade", "Deadlock on one row", "workload=upgrade&transactions=2",
@@ -35,6 +38,8 @@ lab_kit::presets! { Settings::PARAMS;
         "Each site sees one wait. No site sees the cycle.";
     "optimistic", "Read, compute, validate, write", "workload=crossed&transactions=2&control=optimistic",
         "No transaction takes a lock. The second one to validate must start over.";
+
+    ["Numbers"]
     "one-cpu", "One CPU", "cpus=1&seed=1",
         "200 users share one CPU and two disks. A restart wastes their time, so locks win.";
     "thrashing", "Unlimited CPUs", "transactions=200&seed=1",
@@ -45,8 +50,6 @@ lab_kit::presets! { Settings::PARAMS;
          formulas.";
     "allocator", "The allocator of TLA+", "workload=allocator&transactions=3&seed=1",
         "Three clients may release a lock at any time. On Check, “Check my run from Play” counts the 400 published states.";
-    "by-hand", "Two transactions, by hand", "workload=same-order&transactions=2&by-hand=on&seed=1",
-        "Ann and Bob each want to write the row x, and then the row y. Take their steps in any order.";
 }
 
 const SMALL: Small = Small {
@@ -59,7 +62,7 @@ const SMALL: Small = Small {
 
 const COVERAGE: Coverage = Coverage {
     size: &["workload", "transactions"],
-    faults: &[("aborts by clients", "abort by a client")],
+    budgets: &[BudgetName::fault("aborts by clients", "abort by a client")],
     mistakes: &[
         Mistake::new(
             "release=after-use&control=locks|no-wait",
@@ -172,94 +175,53 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for Locks {
-    const CARD: Card = Card {
-        slug: "locks",
-        title: lesson::TITLE,
-        question: "When transactions want the same row, is it better to wait or to start over?",
-        chapter: crate::TITLE,
-        injected_fault: "Lets the transactions ask for the same rows in opposite orders",
-        check: Some(
-            "In every order of the steps, do the commits have a serial order, and can every transaction finish?",
-        ),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "locks",
+            title: lesson::TITLE,
+            question: "When transactions want the same row, is it better to wait or to start over?",
+            chapter: crate::TITLE,
+            check: Some(
+                "In every order of the steps, do the commits have a serial order, and can every transaction finish?",
+            ),
+            picture: "Transactions hold locks over time, and their waits close a cycle.",
+            ..Card::NONE
+        },
+        params: Settings::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: story::GUIDE,
+        practice: story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(SMALL),
+            coverage: COVERAGE,
+            prices: &[
+                Price {
+                    situation: DEADLOCK,
+                    text: "A deadlock can occur, and its victim must start over.",
+                },
+                Price {
+                    situation: RESTARTS,
+                    text: "A conflict can make a transaction start over, and no property limits how often.",
+                },
+            ],
+            tallies: TALLIES,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::after(Span::secs(5), Span::secs(300), 60_000),
+            formulas: metrics::FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PICTURE: &'static str =
-        "Transactions hold locks over time, and their waits close a cycle.";
-    const PARAMS: &'static [Param] = Settings::PARAMS;
-    const EDITED_PARAMS: usize = 1;
-    const CHOICES: &[(&str, &[&str])] = &[
-        (
-            "workload",
-            &[
-                "same order",
-                "opposite orders",
-                "a slow report",
-                "lock upgrade",
-                "allocator",
-                "strict allocator",
-                "any two accesses",
-                "random updates",
-                "200 users",
-            ],
-        ),
-        ("control", &["locks", "no-wait", "optimistic"]),
-        (
-            "deadlocks",
-            &["waits-for graph", "timeout", "wait-die", "wound-wait", "fixed lock order"],
-        ),
-        ("release", &["at the commit", "after the last lock", "after each use"]),
-        ("managers", &["one machine", "central", "primary copy", "at each site"]),
-        (
-            "mistake",
-            &[
-                "none",
-                "deadlocks are ignored",
-                "only local graphs",
-                "locks only its own replica",
-                "writes after a gap",
-            ],
-        ),
-    ];
-    const ZEROS: &[(&str, &str)] = &[("cpus", "unlimited CPUs")];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Locks", &["by-hand", "any-two", "readers", "shrinking", "not-two-phase"]),
-        (
-            "Waiting and starting over",
-            &["deadlock", "upgrade", "livelock", "three-managers", "optimistic"],
-        ),
-        ("Numbers", &["one-cpu", "thrashing", "gray", "allocator"]),
-    ];
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const GUIDE: Guide = story::GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = story::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = story::ANSWERS;
-    const SCENARIO: Scenario = story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("lock rows in opposite orders", "Do all transactions still commit?");
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&["step-a", "step-b"]));
-    const PLAY: lab_kit::guide::Play = story::PLAY;
-    const SMALL: Option<Small> = Some(SMALL);
-    const COVERAGE: Coverage = COVERAGE;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const TALLIES: &'static [Tally] = TALLIES;
-    const FORMULAS: &'static [Formula] = metrics::FORMULAS;
-    const MEASURE: Length = Length::after(Span::secs(5), Span::secs(300), 60_000);
-    const PRICES: &'static [(&'static str, &'static str)] = &[
-        (DEADLOCK, "A deadlock can occur, and its victim must start over."),
-        (
-            RESTARTS,
-            "A conflict can make a transaction start over, and no property limits how often.",
-        ),
-    ];
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         let settings = Settings::try_read(params)?;
         Ok(Locks { settings, seed: 0 })
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        state.round.has_rounds().then_some(Action::Cross)
     }
 
     fn speed(&self) -> Option<f64> {

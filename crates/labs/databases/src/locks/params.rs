@@ -82,34 +82,42 @@ kernel::params! {
     pub struct Settings {
         /// The transactions. “Random updates” and “200 users” are loads on random rows. The others are small, to
         /// follow by eye.
-        major workload: Workload = Workload::Users as i64, Workload::RANGE, "Workload";
+        major workload: Workload = Workload::Users as i64, Workload::RANGE, "Workload",
+            labels: &["same order", "opposite orders", "a slow report", "lock upgrade", "allocator",
+                "strict allocator", "any two accesses", "random updates", "200 users"];
         /// How many transactions may run at once. The small workloads have three at most, the allocators always three.
         major transactions: u16 = 25, Log(2, 200), "Concurrency";
         /// On a conflict a transaction waits for the lock, or starts over at once.
         /// Optimistic control validates at the end.
-        major control: Control = 0, Control::RANGE, "Control";
+        major control: Control = 0, Control::RANGE, "Control",
+            labels: &["locks", "no-wait", "optimistic"];
         /// How the control “locks” ends or prevents a deadlock. With a fixed lock order, a transaction sorts its rows
         /// first.
-        major deadlocks: Deadlocks = 0, Deadlocks::RANGE, "Deadlocks";
+        major deadlocks: Deadlocks = 0, Deadlocks::RANGE, "Deadlocks",
+            labels: &["waits-for graph", "timeout", "wait-die", "wound-wait", "fixed lock order"];
         /// When a lock is released. At the commit is strict, after the last lock is two-phase, after use is neither.
         /// Optimistic control has no locks, and ignores this.
-        major release: Release = 0, Release::RANGE, "Release";
+        major release: Release = 0, Release::RANGE, "Release",
+            labels: &["at the commit", "after the last lock", "after each use"];
         /// The CPUs of a load. Each comes with two disks. With 0 there is no limit, and no transaction queues for them.
-        minor cpus: u8 = 0, Linear(0, 50), "CPUs";
+        minor cpus: u8 = 0, Linear(0, 50), "CPUs", zero: "unlimited CPUs";
         /// The rows in the table of a load.
         minor rows: u32 = 1_000, Log(10, 10_000), "Rows";
         /// The rows of one transaction of a load. For “200 users” it is the mean.
         minor size: u32 = 8, Linear(1, 16), "Rows per transaction";
         /// One machine, or three sites with a replica of every row.
         /// A lock is at site 1, at the row’s primary copy, or at each replica. Optimistic control ignores this.
-        minor managers: Managers = 0, Managers::RANGE, "Lock managers";
+        minor managers: Managers = 0, Managers::RANGE, "Lock managers",
+            labels: &["one machine", "central", "primary copy", "at each site"];
         /// Whether a transaction pauses for a random time after a refused lock or a timeout, before it starts over.
         minor back_off: bool = 1, Switch, "Backoff";
         /// A rule that the database leaves out. Only optimistic control writes after a gap, and only locks have the
         /// other mistakes.
-        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "deadlocks are ignored", "only local graphs", "locks only its own replica",
+                "writes after a gap"];
         /// A transaction of a small workload takes a step only when you ask for it.
-        minor by_hand: bool = 0, Switch, "Steps by hand";
+        hidden by_hand: bool = 0, Switch, "Steps by hand";
     }
 }
 

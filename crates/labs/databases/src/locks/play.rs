@@ -2,14 +2,28 @@
 
 use super::by_hand::{ByHand, can_cross};
 use super::fact::{Cause, Fact, What};
-use super::model::Action;
+use super::model::{Action, Locks};
 use super::params::{Control, Deadlocks, Settings, Workload};
 use super::state::{Phase, State, deadlock};
 use crate::lock_table::Mode;
 use kernel::{Machine, Tone};
-use lab_kit::steps::{Extended, Outcome, Script, Second, Steps, Switch, extended};
+use lab_kit::play::{AnyDriver, Extended, Outcome, Play, Script, Switch, extended};
 
-pub(super) const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("readers"),
+    param: "control",
+    by_hand_params: &[
+        "control",
+        "workload",
+        "transactions",
+        "deadlocks",
+        "release",
+        "managers",
+        "mistake",
+    ],
+    driver: Some(AnyDriver::of::<Extended<ByHand>>()),
+    buttons: &["step-a", "step-b"],
     switch: Some(Switch {
         param: "control",
         values: [
@@ -17,12 +31,18 @@ pub(super) const STEPS: Steps = Steps {
             (Control::Optimistic as i64, "Optimistic (OCC)"),
         ],
     }),
-    second: Some(Second::of::<Extended<ByHand>>()),
-    script: Some("readers"),
-    ..Steps::new(outcome, fault, "deadlock")
+    outcome,
+    fault,
+    question: "deadlock",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script
+            .inject::<Locks>(|_, state| state.round.has_rounds().then_some(Action::Cross));
+    }
     script.settle()?;
     let (frame, _) = extended::<ByHand>(script.machine())?;
     let keeps_round = frame.step == 0 || can_cross(frame.state);

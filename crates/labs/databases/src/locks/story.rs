@@ -2,15 +2,16 @@
 
 use super::lesson;
 use super::properties::{ALL_COMMIT, ALONE, CLEAN, DEADLOCK, RESTARTS, SERIAL, VALID, WAITS};
-use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{
-    self, Clock, Do, Events, From, InjectedFault, Main, Reaches, Said, Skip, Tab, Touch,
+    self, Clock, Do, Events, From, InjectFault, Main, Reaches, Said, Skip, Tab, Touch,
 };
 use lab_kit::guide::Goal::{AtLeast, Break, See};
 use lab_kit::guide::Look::{Figure, Stage, Topic};
 use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 
 const END: Go = Said("all transactions have committed");
 
@@ -138,27 +139,10 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Locks released early",
-        "Wound-wait and wait-die",
-        "Locks in one order",
-        "Backoff ends a livelock",
-        "A deadlock across sites",
-        "A write after validation",
-        "Gray’s deadlock formula",
-        "Locks or optimistic control",
-    ],
-    &[
-        ("A dirty read", &[]),
-        ("A hidden deadlock", &[]),
-        ("Stop the thrashing", &["At least 30 commits a second"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "dirty-read",
+        title: "A dirty read",
         ask: "These locks are two-phase, but not strict. Abort a transaction after the other has read its write.",
         task: Task {
             from: "shrinking",
@@ -167,6 +151,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 8,
             steps: 10,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Wait until Ann has released x, and Bob has it. Abort Ann before she commits.",
         why: "Bob has built on a version that never counted, so he would have to abort too. Strict 2PL prevents \
@@ -174,6 +159,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "hidden-deadlock",
+        title: "A hidden deadlock",
         ask: "No lock manager sees this deadlock. Keep the three managers, and make all three transactions commit.",
         task: Task {
             from: "three-managers",
@@ -182,16 +168,19 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 60,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Each site looks for cycles among its own waits, again and again. Do the transactions ever commit?",
             scene: "three-managers",
             yes: See(ALL_COMMIT),
+            why: "Each row has its lock at another site. So each site sees one wait, and one wait is no cycle.",
         }),
         hint: "Choose a fix that needs no graph.",
         why: "A timeout, an age or a lock order can be judged at one site. Only a cycle needs the waits of all sites.",
     },
     Challenge {
         key: "thrashing",
+        title: "Stop the thrashing",
         ask: "200 users get few commits, although CPUs are unlimited. Keep the locks and their graph, and reach 30 \
               commits a second.",
         task: Task {
@@ -201,10 +190,12 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 4_000,
         },
+        goal_texts: &["At least 30 commits a second"],
         guess: Some(Guess {
             ask: "With 10 transactions at once, locks give about 19 commits a second. Do 200 at once give more?",
             scene: "thrashing",
             yes: AtLeast("throughput", 19.0),
+            why: "Most of the 200 wait, and keep their locks while they wait. This collapse is called thrashing.",
         }),
         hint: "A waiting transaction keeps its locks, and so makes others wait. Let fewer in at once.",
         why: "This is admission control. A transaction that is not yet admitted holds no lock, and blocks no other \
@@ -212,24 +203,11 @@ const CHALLENGES: &[Challenge] = &[
     },
 ];
 
-pub const ANSWERS: &[(&str, &str)] = &[
-    (
-        "hidden-deadlock",
-        "Each row has its lock at another site. So each site sees one wait, and one wait is no cycle.",
-    ),
-    (
-        "thrashing",
-        "Most of the 200 wait, and keep their locks while they wait. This collapse is called thrashing.",
-    ),
-];
-
-pub const SCENARIO: Scenario = Scenario::new("workload cpus rows size", &[Work::Count("commits")]);
-
 const STUCK: Stop = Stop::new(
     &[
         From("deadlock&workload=same-order&mistake=ignore-deadlocks"),
         Said("of y"),
-        InjectedFault,
+        InjectFault,
         Skip,
         Said("Bob waits"),
     ],
@@ -237,15 +215,26 @@ const STUCK: Stop = Stop::new(
     "Without a fix for deadlocks, Ann and Bob wait for each other for ever.",
 );
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "control",
-    tested_by: &[
-        (ALONE, &[Seen(WAITS)]),
-        (SERIAL, &[Counted("commits", 2)]),
-        (CLEAN, &[Counted("aborts", 1), Seen(DEADLOCK)]),
-        (VALID, &[Seen(ALL_COMMIT), Seen(RESTARTS)]),
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: ALONE, by: &[Seen(WAITS)] },
+    Tested { law: SERIAL, by: &[Counted("commits", 2)] },
+    Tested { law: CLEAN, by: &[Counted("aborts", 1), Seen(DEADLOCK)] },
+    Tested { law: VALID, by: &[Seen(ALL_COMMIT), Seen(RESTARTS)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Locks released early",
+        "Wound-wait and wait-die",
+        "Locks in one order",
+        "Backoff ends a livelock",
+        "A deadlock across sites",
+        "A write after validation",
+        "Gray’s deadlock formula",
+        "Locks or optimistic control",
     ],
+    scenario: Scenario::new("workload cpus rows size", &[Work::Count("commits")]),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

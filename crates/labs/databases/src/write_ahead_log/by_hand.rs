@@ -8,7 +8,7 @@ use super::page::{Transfer, name};
 use super::params::Settings;
 use super::state::{Event, Phase, State};
 use kernel::{Cx, Span};
-use lab_kit::steps::Extension;
+use lab_kit::play::Extension;
 
 /// The greatest amount that a record has room for.
 pub(super) const AMOUNT_MAX: i32 = 999;
@@ -61,9 +61,6 @@ impl ByHand {
 impl Extension for ByHand {
     type Lab = WriteAheadLog;
     type Action = Payment;
-
-    const PARAMS: &'static [&'static str] =
-        &["fsync", "log", "checkpoint-every", "disk", "mistake", "torn-pages", "page-images"];
 
     fn build(params: &[i64]) -> Result<WriteAheadLog, String> {
         Ok(WriteAheadLog { settings: Settings { transfers: 0, ..Settings::try_read(params)? } })

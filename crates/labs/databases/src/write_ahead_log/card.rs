@@ -1,7 +1,5 @@
 //! Card, presets, mistakes, trials and the grid.
 
-use super::action::Action;
-use super::disk::Fate;
 use super::fact::Fact;
 use super::lesson::sources::POSTGRESQL;
 use super::model::WriteAheadLog;
@@ -10,20 +8,23 @@ use super::params::{Drive, Fsync, Settings};
 use super::properties::*;
 use super::state::{Before, Phase, State};
 use super::{lesson, metrics, story};
+use kernel::Span;
 use kernel::sweep::Length;
-use kernel::{Param, Span};
 use lab_kit::check::grid::{Axis, Claim, Grid};
-use lab_kit::check::{Coverage, Mean, Mistake, Small, Trial};
-use lab_kit::guide::{Guide, Scenario, Usage};
-use lab_kit::measure::Formula;
+use lab_kit::check::{BudgetName, Coverage, FaultParam, Mean, Mistake, Small, Trial};
 use lab_kit::measure::numbers::counted;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { Settings::PARAMS;
+    ["Start here"]
     "with-log", "With a log", "seed=1",
         "Pull the plug at any moment, and watch the recovery.";
+    "by-hand", "Your own transfers", "checkpoint-every=1000&by-hand=on&seed=1",
+        "Ann and Bob have 100 each. Transfer an amount from Ann to Bob, and watch what reaches the disk.";
     "no-log", "Without a log", "log=off&seed=1",
         "The power fails between the two pages of the second transfer.", &[(14, 25_500, "cut-lose")];
+
+    ["ACID"]
     "atomicity", "Atomicity: undo", "seed=1",
         "Half a transfer is on the disk when the power fails. Recovery rolls it back.",
         &[(7, 10_500, "write-ann"), (11, 17_500, "cut-keep")];
@@ -33,6 +34,8 @@ lab_kit::presets! { Settings::PARAMS;
         "A reader arrives in the middle of a transfer, and must wait for its end.", &[(7, 10_500, "read")];
     "durability", "Durability: redo", "seed=1",
         "A confirmed transfer is only in the log when the power fails.", &[(6, 9_500, "cut-lose")];
+
+    ["Fsync"]
     "group-commit", "Group commit", "fsync=group&group-size=4&checkpoint-every=8&seed=1",
         "Four commits share one fsync.";
     "fsync-later", "Confirmed before fsync", "fsync=later&checkpoint-every=4&seed=1",
@@ -42,6 +45,8 @@ lab_kit::presets! { Settings::PARAMS;
     "fsync-error", "An ignored fsync error", "mistake=ignored-fsync-error&seed=1",
         "The checkpoint’s pages are never stored, yet recovery skips their records.",
         &[(11, 18_500, "fail-fsync"), (17, 27_500, "cut-lose")];
+
+    ["Recovery"]
     "page-before-log", "Page before log", "mistake=page-before-log&seed=1",
         "Ann’s page is stored before its record, so recovery cannot undo the change.",
         &[(7, 10_500, "write-ann"), (9, 11_500, "cut-keep")];
@@ -56,23 +61,15 @@ lab_kit::presets! { Settings::PARAMS;
     "wal-reset", "SQLite’s WAL-reset bug, simplified", "mistake=stale-length&seed=1",
         "A checkpoint trusts a length that it read before the log was reset.",
         &[(16, 27_500, "checkpoint"), (33, 55_500, "cut-lose")];
+
+    ["Measure"]
     "commits-at-risk", "Commits at risk", "fsync=later&checkpoint-every=1000&cut-every=500&seed=1",
         "The power fails at random. On Many runs, press “Measure my run from Play”. \
          Choose the lost commits: those of about half a window and half an fsync.";
     "long-recovery", "Long recovery", "checkpoint-every=20&cut-every=2000&seed=1",
         "The power fails at random. On Many runs, press “Measure my run from Play”. \
          Choose the redo time: it follows the checkpoint interval.";
-    "by-hand", "Your own transfers", "checkpoint-every=1000&by-hand=on&seed=1",
-        "Ann and Bob have 100 each. Transfer an amount from Ann to Bob, and watch what reaches the disk.";
 }
-
-const PRESET_GROUPS: &[(&str, &[&str])] = &[
-    ("Start here", &["by-hand", "with-log", "no-log"]),
-    ("ACID", &["atomicity", "consistency", "isolation", "durability"]),
-    ("Fsync", &["group-commit", "fsync-later", "lying-disk", "fsync-error"]),
-    ("Recovery", &["page-before-log", "torn-page", "recovery-cut-off", "wrong-end", "wal-reset"]),
-    ("Measure", &["commits-at-risk", "long-recovery"]),
-];
 
 const SMALL: Small = Small {
     parts: "4 transfers, with a checkpoint after every 2, and groups of 2",
@@ -88,14 +85,15 @@ const fn mistake(setting: &'static str, text: &'static str, law: &'static str) -
 
 const COVERAGE: Coverage = Coverage {
     size: &["transfers", "checkpoint-every"],
-    workload: &[
-        ("early page writes", "early page write"),
-        ("reads", "read"),
-        ("overdrafts", "overdraft"),
-        ("extra checkpoints", "extra checkpoint"),
+    budgets: &[
+        BudgetName::work("early page writes", "early page write"),
+        BudgetName::work("reads", "read"),
+        BudgetName::work("overdrafts", "overdraft"),
+        BudgetName::work("extra checkpoints", "extra checkpoint"),
+        BudgetName::fault("power cuts", "power cut"),
+        BudgetName::fault("fsync errors", "fsync error"),
     ],
-    faults: &[("power cuts", "power cut"), ("fsync errors", "fsync error")],
-    fault_params: &[("cut-every", "power cuts")],
+    fault_params: &[FaultParam { param: "cut-every", budget: "power cuts" }],
     mistakes: &[
         Mistake::new("log=off", "on", "The database overwrites its pages without a log.")
             .breaks(ATOMIC),
@@ -205,63 +203,41 @@ const DURABILITY: Grid = Grid {
 };
 
 impl Lab for WriteAheadLog {
-    const CARD: Card = Card {
-        slug: "write-ahead-log",
-        title: lesson::TITLE,
-        question: "What does “committed” mean when the power fails?",
-        chapter: crate::TITLE,
-        injected_fault: "Pulls the plug",
-        check: Some("Can a power cut lose a confirmed commit, or leave a transfer half done?"),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "write-ahead-log",
+            title: lesson::TITLE,
+            question: "What does “committed” mean when the power fails?",
+            chapter: crate::TITLE,
+            check: Some("Can a power cut lose a confirmed commit, or leave a transfer half done?"),
+            picture: "Pages and log records go from memory down to the disk.",
+            ..Card::NONE
+        },
+        params: Settings::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: story::GUIDE,
+        practice: story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(SMALL),
+            coverage: COVERAGE,
+            grids: &[DURABILITY],
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::steps(metrics::STEPS),
+            families: &[&["redo_time", "recovery_time"]],
+            formulas: metrics::FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PICTURE: &'static str = "Pages and log records go from memory down to the disk.";
-    const PARAMS: &'static [Param] = Settings::PARAMS;
-    const EDITED_PARAMS: usize = 1;
-    const CHOICES: &[(&str, &[&str])] = &[
-        ("fsync", &["at each commit", "for a group of commits", "later"]),
-        ("disk", &["keeps the order", "reorders writes", "lies about fsync"]),
-        (
-            "mistake",
-            &[
-                "none",
-                "page before the log",
-                "no undo",
-                "no LSN in pages",
-                "fsync error is ignored",
-                "log cut at the wrong end",
-                "outdated log length",
-                "no constraint",
-                "no read lock",
-            ],
-        ),
-    ];
-    const ZEROS: &[(&str, &str)] = &[("cut-every", "no random power cuts")];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = PRESET_GROUPS;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const GUIDE: Guide = story::GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = story::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = story::ANSWERS;
-    const SCENARIO: Scenario = story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("pull the plug", "Does each confirmed transfer survive?");
-    const FIRST_TRY_AFTER: Option<&'static str> = Some("is confirmed");
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&[]));
-    const PLAY: lab_kit::guide::Play = story::PLAY;
-    const SMALL: Option<Small> = Some(SMALL);
-    const COVERAGE: Coverage = COVERAGE;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const GRIDS: &'static [Grid] = &[DURABILITY];
-    const MEASURE: Length = Length::steps(metrics::STEPS);
-    const FAMILIES: &'static [&'static [&'static str]] = &[&["redo_time", "recovery_time"]];
-    const FORMULAS: &'static [Formula] = metrics::FORMULAS;
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Ok(WriteAheadLog { settings: Settings::try_read(params)? })
-    }
-
-    fn injected_fault(&self, _: &State) -> Option<Action> {
-        Some(Action::Cut(Fate::Chance))
     }
 
     fn speed(&self) -> Option<f64> {

@@ -11,22 +11,38 @@ use super::params::{Drive, Fsync};
 use super::state::Phase;
 use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::counted;
-use lab_kit::steps::{
-    Extended, Extension, Field, Outcome, Script, Second, Steps, Switch, extended, facts,
+use lab_kit::play::{
+    AnyDriver, Extended, Extension, Field, Outcome, Play, Script, Switch, Typed, extended, facts,
 };
 
 const EXAMPLE: Payment = Payment { from: 0, amount: 10 };
 
-pub(super) const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("with-log"),
+    param: "fsync",
+    by_hand_params: &[
+        "fsync",
+        "log",
+        "checkpoint-every",
+        "disk",
+        "mistake",
+        "torn-pages",
+        "page-images",
+    ],
+    driver: Some(AnyDriver::of::<Extended<ByHand>>()),
     fields: &[Field {
         label: "Amount",
         example: "10",
+        typed: Typed::Number,
         buttons: &[("Transfer", |it| pay(0, it)), ("Transfer back", |it| pay(1, it))],
     }],
     switch: Some(Switch { param: "log", values: [(1, "With a log"), (0, "Without a log")] }),
-    second: Some(Second::of::<Extended<ByHand>>()),
-    script: Some("with-log"),
-    ..Steps::new(outcome, fault, "durable")
+    outcome,
+    fault,
+    question: "durable",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 fn pay(from: u8, amount: &str) -> Result<String, String> {
@@ -38,6 +54,9 @@ fn pay(from: u8, amount: &str) -> Result<String, String> {
 
 /// The power fails while the stored pages lack a confirmed transfer. Without a log, it fails between the two pages.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<WriteAheadLog>(|_, _| Some(Action::Cut(Fate::Chance)));
+    }
     script.settle()?;
     let (frame, _) = extended::<ByHand>(script.machine()).filter(|it| is_sound(it.0.state))?;
     let (settings, memory) = (&frame.model.settings, &frame.state.memory);

@@ -4,13 +4,14 @@ use super::lesson;
 use super::properties::{
     ATOMIC, CONSISTENT, COVERED, CUT_OFF, DURABLE, INTACT, ISOLATED, ONCE, REDOES, REFUSES, WAITS,
 };
-use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{self, Do, From, InjectedFault, Main, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{self, Do, From, InjectFault, Main, Said, Skip, Tab, Touch};
 use lab_kit::guide::Goal::{AtLeast, Break, Keep, See};
 use lab_kit::guide::Look::{self, Law, Stage, Topic};
 use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 
 const OPENS: Go = Said("the database opens");
 const CONFIRMED: Go = Said("confirmed");
@@ -125,27 +126,10 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Consistency: a constraint",
-        "Isolation: a reader without a lock",
-        "Group commit",
-        "A disk that lies",
-        "A torn page",
-        "Crash during recovery",
-        "SQLite’s WAL-reset bug",
-        "How often to checkpoint",
-    ],
-    &[
-        ("Make money disappear", &[]),
-        ("Fast and safe", &["At least 150 commits a second"]),
-        ("Pay twice", &[]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "half-done",
+        title: "Make money disappear",
         ask: "This database has no log. Pull the plug so that money disappears.",
         task: Task {
             from: "with-log&log=off",
@@ -154,16 +138,19 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 60,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Without a log, the database syncs each page at once. Does that keep a transfer whole?",
             scene: "no-log",
             yes: Keep(ATOMIC),
+            why: "Fsync makes one write durable. It cannot make two writes happen together.",
         }),
         hint: "Step until the disk has Ann’s new page, and Bob’s page is not written yet.",
         why: "Two pages need two writes, and the power can fail between them. One commit record needs only one.",
     },
     Challenge {
         key: "fast-and-safe",
+        title: "Fast and safe",
         ask: "The power fails at random. Confirm at least 150 commits a second, and lose none of them.",
         task: Task {
             from: "commits-at-risk&checkpoint-every=64&cut-every=1000",
@@ -172,10 +159,12 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 3_000,
         },
+        goal_texts: &["At least 150 commits a second"],
         guess: Some(Guess {
             ask: "A database confirms before fsync. Can a power cut leave a transfer half done?",
             scene: "commits-at-risk",
             yes: Break(ATOMIC),
+            why: "The log is still synced before any page. A power cut loses the latest transfers, each as a whole.",
         }),
         hint: "Each commit must wait for an fsync, but not for its own.",
         why: "With group commit, several commits share one fsync. No client is misled. Here each commit also \
@@ -183,6 +172,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "pay-twice",
+        title: "Pay twice",
         ask: "This redo does not check which records a page has. Pull the plug twice, so that \
               recovery applies a change twice.",
         task: Task {
@@ -192,6 +182,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 150,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Recovery ends with a checkpoint. Pull the plug after its fsync, before its mark moves.",
         why: "The stored pages have the changes, but the log still lists them. Only a page’s LSN, the number of \
@@ -199,35 +190,35 @@ const CHALLENGES: &[Challenge] = &[
     },
 ];
 
-pub const ANSWERS: &[(&str, &str)] = &[
-    ("half-done", "Fsync makes one write durable. It cannot make two writes happen together."),
-    (
-        "fast-and-safe",
-        "The log is still synced before any page. A power cut loses the latest transfers, each as a whole.",
-    ),
-];
-
-pub const SCENARIO: Scenario =
-    Scenario::new("transfers cut-every torn-pages fsync-time", &[Work::Count("commits")]);
-
 const WITHOUT_LOG: Stop = Stop::new(
-    &[From("with-log&log=off"), STORED, InjectedFault, OPENS],
+    &[From("with-log&log=off"), STORED, InjectFault, OPENS],
     Law(ATOMIC),
     "Without the log, Ann’s page is stored and Bob’s is not. No record says what is missing.",
 );
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "fsync",
-    tested_by: &[
-        (ATOMIC, &[Counted("cuts", 1)]),
-        (CONSISTENT, &[Seen(REFUSES)]),
-        (ISOLATED, &[Seen(WAITS)]),
-        (DURABLE, &[Counted("cuts", 1)]),
-        (ONCE, &[Seen(REDOES)]),
-        (COVERED, &[Counted("cuts", 1)]),
-        (INTACT, &[Counted("cuts", 1)]),
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: ATOMIC, by: &[Counted("cuts", 1)] },
+    Tested { law: CONSISTENT, by: &[Seen(REFUSES)] },
+    Tested { law: ISOLATED, by: &[Seen(WAITS)] },
+    Tested { law: DURABLE, by: &[Counted("cuts", 1)] },
+    Tested { law: ONCE, by: &[Seen(REDOES)] },
+    Tested { law: COVERED, by: &[Counted("cuts", 1)] },
+    Tested { law: INTACT, by: &[Counted("cuts", 1)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Consistency: a constraint",
+        "Isolation: a reader without a lock",
+        "Group commit",
+        "A disk that lies",
+        "A torn page",
+        "Crash during recovery",
+        "SQLite’s WAL-reset bug",
+        "How often to checkpoint",
     ],
+    scenario: Scenario::new("transfers cut-every torn-pages fsync-time", &[Work::Count("commits")]),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

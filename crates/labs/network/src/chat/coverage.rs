@@ -1,17 +1,16 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["people", "rooms", "servers"],
-    workload: &[("chat messages", "message")],
-    faults: &[
-        ("broken connections", "broken connection"),
-        ("server crashes", "server crash"),
-        ("partitions from the log", "partition from the log"),
-        ("slow readers", "slow reader"),
+    budgets: &[
+        BudgetName::work("chat messages", "message").with_key("messages"),
+        BudgetName::fault("broken connections", "broken connection"),
+        BudgetName::fault("server crashes", "server crash"),
+        BudgetName::fault("partitions from the log", "partition from the log"),
+        BudgetName::fault("slow readers", "slow reader"),
     ],
-    budget_keys: &[("chat messages", "messages")],
     mistakes: &[
         Mistake::new(
             "after-a-cut=new-number",

@@ -9,10 +9,13 @@ kernel::params! {
     struct Values {
         /// Whether a client resends messages that were not acknowledged before a disconnect. With the same id,
         /// each is stored exactly once. With a new id, at least once. Without a resend, at most once.
-        major after_a_cut: Policy = 0, Policy::RANGE, "resend";
+        major after_a_cut: Policy = 0, Policy::RANGE, "resend",
+            labels: &["with the same id", "with a new id", "never"];
         /// A bug that is built in on purpose. A client is ahead if it has newer messages than its server,
         /// as in the preset “Resumed at a server that is behind”.
-        major mistake: Mistake = 0, Mistake::RANGE, "mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "mistake",
+            labels: &["none", "acknowledges before storing", "resumes by time", "broadcasts out of order",
+                "lets in a client that is ahead", "broadcasts to all rooms"];
         /// How many people chat.
         major people: u8 = 3, Range::Linear(2, 4), "people";
         /// How many rooms the people are spread over. Each room has a log of its own, on every

@@ -7,12 +7,24 @@ use super::state::{Name, State};
 use super::words::{self, person, server, text};
 use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::list;
-use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
-pub(super) const STEPS: Steps = Steps::new(outcome, fault, "lost");
+pub const PLAY: Play = Play {
+    preset: "send",
+    param: "after-a-cut",
+    buttons: &["say 1", "say 2"],
+    outcome,
+    fault,
+    question: "lost",
+    tested: super::story::TESTED,
+    ..Play::NONE
+};
 
 /// The server crashes when it has the message, and has not stored it yet.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let frame = script.frame::<Chat>()?;
     let who = latest_message(&frame).map_or(0, |(who, _)| who);
@@ -22,6 +34,12 @@ fn fault(script: &mut Script) -> Option<String> {
     script.until::<Chat>(|frame| frame.state.server(number).waiting().any(|it| it == name))?;
     script.act(&Action::Crash(number).write())?;
     Some(format!("Crash the server while {} sends", person(who)))
+}
+
+fn plain_fault(_: &Chat, state: &State) -> Option<Action> {
+    let up = state.server_numbers().filter(|number| state.server(*number).is_up());
+    let fullest = up.max_by_key(|number| state.guests(*number).count())?;
+    Some(Action::Crash(fullest))
 }
 
 fn latest_message(frame: &Frame<'_, Chat>) -> Option<Name> {

@@ -1,10 +1,14 @@
 //! Named recipes. The `cues` of a link are mostly the shortest counterexample that a search finds.
 
 lab_kit::presets! { super::params::PARAMS;
+    ["A chat that works"]
     "two-servers", "Two servers, one room", "seed=1",
         "Three people chat over two servers that share a log. Press “Break it” to crash one. Its \
          clients reconnect to the other server, receive what they missed, and resend what may have \
          been lost.";
+    "send", "Send a message", "people=2&talk=0&seed=1",
+        "A server stores each message in the room’s log, and then broadcasts it. Send some, then break a connection: \
+         no message is lost or shown twice.";
     "one-server", "One server, one disk", "servers=1&seed=2",
         "Nobody receives a message before it is on the disk. Crash the server at any moment: every \
          acknowledged message is still there when it is back.";
@@ -17,6 +21,8 @@ lab_kit::presets! { super::params::PARAMS;
          full, the server disconnects her. She reconnects and resumes where she was, and nobody \
          else notices.",
         &[(1, 0, "slow 3")];
+
+    ["After a broken connection"]
     "never-again", "Never resent", "people=2&talk=0&servers=1&after-a-cut=never-again&seed=1",
         "Ada’s connection breaks while her message is on its way, and her client never resends it. \
          The message is lost. No property is violated, because the server never acknowledged the message.",
@@ -32,6 +38,8 @@ lab_kit::presets! { super::params::PARAMS;
         "The same actions as in “Resent, seen twice”, but the message keeps its id. The server \
          recognises the duplicate and answers where the message is stored. Then Ada sends a new \
          message, A2.";
+
+    ["Mistakes of the server"]
     "early-ack", "Acknowledged too early",
         "people=2&talk=0&servers=1&mistake=early-ack&seed=1&cues=A_.cuyoF_.cuyoF1_A6X_.8kn4A4_A1",
         "The server acknowledges the message when it arrives, and crashes before it has written \
@@ -59,6 +67,8 @@ lab_kit::presets! { super::params::PARAMS;
         "The server broadcasts to everybody who is connected to it. Bob is in a room of his own, \
          and still sees what Ada sends in hers. Then his client names an offset that his room \
          does not have. So the server refuses his messages.";
+
+    ["By hand"]
     "by-hand", "Two people, by hand", "people=2&talk=0&servers=1&seed=1",
         "After three messages nobody sends anything by themselves. Send, disconnect, crash, \
          deliver and delay as you like, and let the tab Check try all of it.",
@@ -67,7 +77,4 @@ lab_kit::presets! { super::params::PARAMS;
         "The same with two servers and the log that they share. You can partition either server \
          from the log, so that the two cannot reach each other.",
         &[(1, 0, "say 1"), (2, 100_000, "say 2"), (3, 400_000, "say 1")];
-    "send", "Send a message", "people=2&talk=0&seed=1",
-        "A server stores each message in the room’s log, and then broadcasts it. Send some, then break a connection: \
-         no message is lost or shown twice.";
 }

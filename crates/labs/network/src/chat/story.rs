@@ -3,12 +3,13 @@
 use super::lesson;
 use super::model::{Chat, Policy};
 use super::properties::{NO_DOUBLE, NO_GAP, NO_LOSS, RECOGNISED, SAME_ORDER, WITHIN};
-use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{Clock, Do, Events, From, Judged, Main, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Hazard, Look, Play, Safeguard, Scenario, Stop, Task,
-    Usage, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Hazard, Look, Practice, Safeguard, Scenario, Stop,
+    Task, Work,
 };
+use lab_kit::play::Evidence::Seen;
+use lab_kit::play::Tested;
 
 /// A1 has reached the server when the connection breaks, and A2 has not.
 const TWO_AND_A_CUT: &str = "never-again&cues=Ssay%201_1.jag0Ssay%201_Scut%201";
@@ -163,22 +164,6 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "A server crashes",
-        "Resuming by time",
-        "A lagging server",
-        "A slow reader",
-        "Model-check the chat",
-        "Losses without resending",
-    ],
-    &[
-        ("Exactly once", &["At least 2 messages are stored"]),
-        ("See it twice", &[]),
-        ("Acknowledged, then lost", &[]),
-    ],
-);
-
 /// In its challenge, the first copy happens to be stored before the client is back. A slower store would take both.
 const RENUMBERS: Hazard = Hazard {
     words: "a resend would get a new id, and could be stored twice",
@@ -191,6 +176,7 @@ const RENUMBERS: Hazard = Hazard {
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "exactly-once",
+        title: "Exactly once",
         ask: "Ada sends two messages, and her connection breaks. Change one parameter so that both are \
               stored, and nobody sees one twice.",
         task: Task {
@@ -200,11 +186,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &["At least 2 messages are stored"],
         guess: Some(Guess {
             ask: "Ada’s connection breaks before either of her two messages is acknowledged. She \
                   never resends. Are both lost?",
             scene: TWO_AND_A_CUT,
             yes: Goal::AtMost("stream", 0.0),
+            why: "A1 had reached the server before the connection broke, so the server stores it. Only A2 \
+         is lost, but Ada’s client cannot tell the two cases apart.",
         }),
         hint: "One message arrived and one did not. The client cannot tell which.",
         why: "The client resends unacknowledged messages with their original ids. So the server can \
@@ -212,6 +201,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "see-it-twice",
+        title: "See it twice",
         ask: "Ada has sent A1. Her client resends messages as new ones. Break one connection so \
               that A1 appears twice.",
         task: Task {
@@ -221,6 +211,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &[],
         guess: None,
         hint: "A1 must reach the server. Ada must be back before the slow disk has stored it.",
         why: "To the client, a late acknowledgement looks like a lost message. Only the server \
@@ -228,6 +219,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "a-broken-promise",
+        title: "Acknowledged, then lost",
         ask: "This server acknowledges a message before it stores it. With one fault, lose A1 \
               after Ada was told that it is safe.",
         task: Task {
@@ -237,6 +229,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Too early, and Ada resends A1. Too late, and A1 is on the disk.",
         why: "After the acknowledgement, only the server’s memory held A1. A server must store \
@@ -267,27 +260,34 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
 ];
 
-pub(super) const SCENARIO: Scenario =
-    Scenario::new("people rooms talk latency storing", &[Work::Count("stream")]);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: SAME_ORDER, by: &[Seen("Everyone sees a message from another person")] },
+    Tested {
+        law: NO_DOUBLE,
+        by: &[Seen("A client reconnects and receives missed messages"), Seen(RECOGNISED)],
+    },
+    Tested {
+        law: NO_LOSS,
+        by: &[
+            Seen("A client reconnects and receives missed messages"),
+            Seen("A server crashes after a message was delivered"),
+        ],
+    },
+    Tested { law: NO_GAP, by: &[Seen("A client reconnects and receives missed messages")] },
+    Tested { law: WITHIN, by: &[Seen("Every room has a stored message")] },
+];
 
-pub(super) const USAGE: Usage = super::play::STEPS.with(Usage::of(&["say 1", "say 2"]));
-
-pub(super) const PLAY: Play = Play {
-    preset: "send",
-    param: "after-a-cut",
-    tested_by: &[
-        (SAME_ORDER, &[Seen("Everyone sees a message from another person")]),
-        (NO_DOUBLE, &[Seen("A client reconnects and receives missed messages"), Seen(RECOGNISED)]),
-        (
-            NO_LOSS,
-            &[
-                Seen("A client reconnects and receives missed messages"),
-                Seen("A server crashes after a message was delivered"),
-            ],
-        ),
-        (NO_GAP, &[Seen("A client reconnects and receives missed messages")]),
-        (WITHIN, &[Seen("Every room has a stored message")]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "A server crashes",
+        "Resuming by time",
+        "A lagging server",
+        "A slow reader",
+        "Model-check the chat",
+        "Losses without resending",
     ],
+    scenario: Scenario::new("people rooms talk latency storing", &[Work::Count("stream")]),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

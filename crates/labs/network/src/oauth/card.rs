@@ -3,23 +3,24 @@
 use super::grids::GRIDS;
 use super::lesson;
 use super::lesson::sources::JWT;
-use super::messages::Action;
 use super::params::Login;
 use super::properties::*;
 use super::state::State;
 use super::step::HOP;
-use super::story::{ANSWERS, GUIDE, SCENARIO};
+use super::story::GUIDE;
+use kernel::Span;
 use kernel::sweep::Length;
-use kernel::{Param, Span};
-use lab_kit::check::grid::Grid;
-use lab_kit::check::{Coverage, Mean, Mistake, Trial};
-use lab_kit::guide::{Guide, Scenario, Usage};
+use lab_kit::check::{Coverage, FaultParam, Mean, Mistake, Price, Trial};
 use lab_kit::measure::formula::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { Login::PARAMS;
+    ["The code flow"]
     "code-flow", "All checks on", "seed=1",
         "Alice logs in with state and PKCE. Mallory reads each code, and cannot use it while “Phishing” is off.";
+    "log-in", "Log in yourself", "by-hand=on&seed=1",
+        "The site Photos wants data from your account at the site Accounts, but must not see your password. \
+         Press “Log in”.";
     "stolen-code", "A stolen code", "pkce=off&seed=1",
         "Without PKCE, Mallory brings Alice’s code to Photos first, and is logged in as Alice.",
         &[(6, 4_700_000, "inject alice")];
@@ -32,12 +33,16 @@ lab_kit::presets! { Login::PARAMS;
     "downgrade", "PKCE left out by the attacker", "leak=nothing&state=off&pkce=s256&seed=1",
         "Mallory gets a code without a challenge. Accounts then ignores the verifier.",
         &[(6, 4_600_000, "authorize none"), (8, 5_100_000, "lure mallory mallory")];
+
+    ["Where state and PKCE fail"]
     "leaked-request", "The request leaks", "leak=request&seed=1",
         "Mallory copies Alice’s state and challenge into a login of her own. Every check passes.",
         &[(6, 4_600_000, "authorize alice"), (8, 5_100_000, "lure mallory alice")];
     "phishing", "Mallory writes the request", "phishing=on&seed=1",
         "Alice logs in with Mallory’s challenge, and the response leaks. Mallory’s verifier fits.",
         &[(1, 200_000, "phish mallory"), (5, 2_800_000, "inject alice")];
+
+    ["Passwords and tokens"]
     "password", "A password with each request", "login=password&lifetime=10&seed=1",
         "Mallory finds the password in a log. It never expires.",
         &[(1, 200_000, "ambush")];
@@ -53,14 +58,11 @@ lab_kit::presets! { Login::PARAMS;
     "removed", "Removed, and still inside", "login=token&rights=token&seed=1",
         "Alice is taken off the list. Her token still carries the permission to read.",
         &[(6, 4_200_000, "remove")];
-    "log-in", "Log in yourself", "by-hand=on&seed=1",
-        "The site Photos wants data from your account at the site Accounts, but must not see your password. \
-         Press “Log in”.";
 }
 
 const COVERAGE: Coverage = Coverage {
     size: &["login"],
-    fault_params: &[("phishing", "")],
+    fault_params: &[FaultParam { param: "phishing", budget: "" }],
     mistakes: &[
         Mistake::new(
             "pkce=off&login=code-flow",
@@ -182,63 +184,46 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for Login {
-    const CARD: Card = Card {
-        slug: "login",
-        title: lesson::TITLE,
-        question: "What can a thief do with a stolen password, token or login code?",
-        chapter: crate::TITLE,
-        injected_fault: "Lets Mallory steal and use Alice’s next code, token or password",
-        check: Some(
-            "Can Mallory get past the checks, with any number of moves made from what she knows?",
-        ),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "login",
+            title: lesson::TITLE,
+            question: "What can a thief do with a stolen password, token or login code?",
+            chapter: crate::TITLE,
+            check: Some(
+                "Can Mallory get past the checks, with any number of moves made from what she knows?",
+            ),
+            picture: "A sequence diagram of a browser, two sites and an attacker, with the secrets that each message carries.",
+            ..Card::NONE
+        },
+        params: Login::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::visit::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            coverage: COVERAGE,
+            prices: &[Price {
+                situation: THEFT_WORKS,
+                text: "A stolen token still works until it expires.",
+            }],
+            grids: GRIDS,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            // Long enough for a token of an hour to expire.
+            length: Length::after(Span::ZERO, Span::secs(4_000), 20_000),
+            formulas: &[LIFE_LEFT],
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PICTURE: &'static str = "A sequence diagram of a browser, two sites and an attacker, with the secrets that each message carries.";
-    const PARAMS: &'static [Param] = Login::PARAMS;
-    const EDITED_PARAMS: usize = 1;
-    const CHOICES: &[(&str, &[&str])] = &[
-        ("login", &["code flow", "password", "token", "single sign-on"]),
-        ("pkce", &["off", "plain", "S256", "S256, no downgrade"]),
-        ("rights", &["access control list", "token"]),
-        (
-            "mistake",
-            &["none", "signature not checked", "expiry not checked", "audience not checked"],
-        ),
-    ];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        (
-            "The code flow",
-            &["log-in", "code-flow", "stolen-code", "public-client", "no-state", "downgrade"],
-        ),
-        ("Where state and PKCE fail", &["leaked-request", "phishing"]),
-        ("Passwords and tokens", &["password", "token", "forged", "wrong-site", "removed"]),
-    ];
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
-    const SCENARIO: Scenario = SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("let Mallory steal Alice’s secret", "Can she log in with it?");
-    const USAGE: Usage =
-        super::visit::STEPS.with(Usage::of(&["allow|exchange|read-contacts", "deny|read-mail"]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const COVERAGE: Coverage = COVERAGE;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const GRIDS: &'static [Grid] = GRIDS;
-    const FORMULAS: &'static [Formula] = &[LIFE_LEFT];
-    const PRICES: &'static [(&'static str, &'static str)] =
-        &[(THEFT_WORKS, "A stolen token still works until it expires.")];
-    /// Long enough for a token of an hour to expire.
-    const MEASURE: Length = Length::after(Span::ZERO, Span::secs(4_000), 20_000);
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Ok(Self::read(params))
-    }
-
-    fn injected_fault(&self, _: &State) -> Option<Action> {
-        Some(Action::Ambush)
     }
 
     fn concerns(&self, law: &str) -> bool {

@@ -67,7 +67,8 @@ kernel::params! {
     pub struct Login {
         /// How Photos learns who its user is: by OAuth’s code flow, or by a password or a token in each request.
         /// Single sign-on adds a token for a second site.
-        major login: Method = 0, Method::RANGE, "Login by";
+        major login: Method = 0, Method::RANGE, "Login by",
+            labels: &["code flow", "password", "token", "single sign-on"];
         /// The addresses that Mallory reads in the code flow. The request goes to Accounts. The response brings
         /// the code back.
         major leak: Leak = 1, Leak::RANGE, "What leaks";
@@ -76,10 +77,12 @@ kernel::params! {
         major state: bool = 1, Switch, "Check state";
         /// The challenge that binds a code to one login: the verifier itself (plain) or its hash (S256). Only the
         /// last value has the downgrade check that RFC 9700 requires: no verifier for a code without a challenge.
-        major pkce: Pkce = 3, Pkce::RANGE, "PKCE";
+        major pkce: Pkce = 3, Pkce::RANGE, "PKCE",
+            labels: &["off", "plain", "S256", "S256, no downgrade"];
         /// For a login by token: whether Photos reads an access control list at each request, or trusts the
         /// permissions in the token.
-        major rights: Rights = 0, Rights::RANGE, "Permissions from";
+        major rights: Rights = 0, Rights::RANGE, "Permissions from",
+            labels: &["access control list", "token"];
         /// In the code flow, a confidential client proves itself with a client secret. A public client has none.
         minor client: Client = 0, Client::RANGE, "Client type";
         /// Whether Mallory can make Alice begin the code flow with a request that Mallory wrote.
@@ -87,9 +90,10 @@ kernel::params! {
         /// How long a token is valid, for a login by token. A stolen password is judged by the same time.
         minor lifetime: u32 = 20, Log(10, 3_600), "Token lifetime", "s";
         /// A check that Photos leaves out, for a login by token. Only single sign-on has a second audience.
-        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "signature not checked", "expiry not checked", "audience not checked"];
         /// Nobody logs in but you, and the code flow stops at your consent and at the code.
-        minor by_hand: bool = 0, Switch, "One login, by hand";
+        hidden by_hand: bool = 0, Switch, "One login, by hand";
     }
 }
 

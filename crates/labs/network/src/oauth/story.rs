@@ -5,15 +5,16 @@ use super::properties::{
     AT_ONCE, CODE_REFUSED, EXPIRES, FORUM_REFUSED, LURE_REFUSED, NO_CSRF, NO_TAKEOVER, NO_TOKEN,
     OLD_REFUSED, ONE_SITE, REMOVED_REFUSED, THEFT_WORKS, UNCHANGED,
 };
-use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{
-    Clock, Do, Events, From, InjectedFault, Judged, Main, Said, Skip, Tab, Touch,
+    Clock, Do, Events, From, InjectFault, Judged, Main, Said, Skip, Tab, Touch,
 };
 use lab_kit::guide::Goal::{Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 
 /// The topic whose picture leaves out the state and Mallory.
 pub(super) const CODE_ALONE: &str = "code";
@@ -162,25 +163,12 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Permissions in a token",
-        "Permissions in a list",
-        "A forged token",
-        "Lured into another account",
-        "An app without a secret",
-        "The request leaks",
-        "Mallory writes the request",
-        "Which check stops which attack",
-    ],
-    &[("Take over an account", &[]), ("Remove a user at once", &[]), ("A downgrade attack", &[])],
-);
-
 const MOVES: &[&str] = &["inject", "redeem", "authorize", "lure"];
 
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "take-over",
+        title: "Take over an account",
         ask: "Photos checks state, but uses no PKCE. Wait until Mallory has read Alice’s first code. Then get \
               Mallory logged in as Alice with one move.",
         task: Task {
@@ -190,10 +178,12 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 12,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Photos checks state and has a client secret. Can Mallory still use a stolen code?",
             scene: "stolen-code",
             yes: Break(NO_TAKEOVER),
+            why: "Mallory brings the code to Photos in her own login. Photos then trades it, with its own secret.",
         }),
         hint: "Pause when Mallory has read the code. Accounts wants the client secret, and only Photos has it.",
         why: "Photos adds its client secret to any code that it gets. The state was right too: it belongs to Mallory’s \
@@ -201,6 +191,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "remove-now",
+        title: "Remove a user at once",
         ask: "Alice is taken off the list, but she still reads the album. Change one parameter so that Photos refuses \
               her next request.",
         task: Task {
@@ -210,16 +201,19 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 30,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Does a token lifetime of 10 seconds end Alice’s permission at once?",
             scene: "removed&lifetime=10",
             yes: Keep(AT_ONCE),
+            why: "A short lifetime only shortens the delay. The token works until it expires.",
         }),
         hint: "A signed token cannot change after Accounts has issued it.",
         why: "Photos reads the access control list at each request. That costs a lookup, and is never stale.",
     },
     Challenge {
         key: "downgrade",
+        title: "A downgrade attack",
         ask: "Photos uses PKCE instead of state, and Accounts has no downgrade check. \
               During Alice’s first login, get her logged in as Mallory with two moves.",
         task: Task {
@@ -229,6 +223,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 15,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Accounts checks a verifier only if the code has a challenge. Lure Alice while Photos holds her \
                verifier.",
@@ -237,23 +232,13 @@ const CHALLENGES: &[Challenge] = &[
     },
 ];
 
-pub const ANSWERS: &[(&str, &str)] = &[
-    (
-        "take-over",
-        "Mallory brings the code to Photos in her own login. Photos then trades it, with its own secret.",
-    ),
-    ("remove-now", "A short lifetime only shortens the delay. The token works until it expires."),
-];
-
-pub const SCENARIO: Scenario = Scenario::new("login leak phishing", &[Work::Count("served")]);
-
 const fn pkce_shield(under: &'static str) -> Safeguard {
     Safeguard {
         under,
         say: "The stolen code is bound to Alice’s challenge. Mallory’s attempt lacks the verifier that fits it.",
         offer: "Try it without PKCE",
         without: Stop::new(
-            &[From("stolen-code&cues="), InjectedFault, Judged(NO_TAKEOVER)],
+            &[From("stolen-code&cues="), InjectFault, Judged(NO_TAKEOVER)],
             Law(NO_TAKEOVER),
             "Nothing binds the code to Alice’s login. Mallory is logged in as Alice.",
         ),
@@ -266,25 +251,36 @@ const fn expiry_shield(under: &'static str) -> Safeguard {
         say: "A stolen token works, but only until it expires. The password is not in the log.",
         offer: "Try it with a password in each request",
         without: Stop::new(
-            &[From("password&cues="), InjectedFault, Judged(EXPIRES)],
+            &[From("password&cues="), InjectFault, Judged(EXPIRES)],
             Law(EXPIRES),
             "The stolen password still works when a token would have expired.",
         ),
     }
 }
 
-pub(super) const PLAY: Play = Play {
-    preset: "log-in",
-    param: "pkce",
-    tested_by: &[
-        (NO_TOKEN, &[Seen(CODE_REFUSED), Counted("attacks", 1)]),
-        (NO_TAKEOVER, &[Seen(CODE_REFUSED), Counted("attacks", 1)]),
-        (NO_CSRF, &[Seen(LURE_REFUSED)]),
-        (EXPIRES, &[Seen(THEFT_WORKS), Seen(OLD_REFUSED)]),
-        (UNCHANGED, &[Counted("attacks", 1)]),
-        (ONE_SITE, &[Seen(FORUM_REFUSED)]),
-        (AT_ONCE, &[Seen(REMOVED_REFUSED)]),
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: NO_TOKEN, by: &[Seen(CODE_REFUSED), Counted("attacks", 1)] },
+    Tested { law: NO_TAKEOVER, by: &[Seen(CODE_REFUSED), Counted("attacks", 1)] },
+    Tested { law: NO_CSRF, by: &[Seen(LURE_REFUSED)] },
+    Tested { law: EXPIRES, by: &[Seen(THEFT_WORKS), Seen(OLD_REFUSED)] },
+    Tested { law: UNCHANGED, by: &[Counted("attacks", 1)] },
+    Tested { law: ONE_SITE, by: &[Seen(FORUM_REFUSED)] },
+    Tested { law: AT_ONCE, by: &[Seen(REMOVED_REFUSED)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Permissions in a token",
+        "Permissions in a list",
+        "A forged token",
+        "Lured into another account",
+        "An app without a secret",
+        "The request leaks",
+        "Mallory writes the request",
+        "Which check stops which attack",
     ],
+    scenario: Scenario::new("login leak phishing", &[Work::Count("served")]),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

@@ -1,26 +1,26 @@
 //! Card and presets.
 
-use super::messages::Action;
 use super::params::{Example, Transport};
 use super::properties::{self, State};
-use super::story::{ANSWERS, GUIDE, SCENARIO};
+use super::story::GUIDE;
 use super::{lesson, metrics, trials};
-use kernel::Param;
 use kernel::sweep::Length;
-use lab_kit::check::grid::Grid;
-use lab_kit::check::tally::Tally;
-use lab_kit::check::{Coverage, Small, Trial};
-use lab_kit::guide::{Guide, Scenario, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
+use lab_kit::check::Small;
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { Transport::PARAMS;
+    ["TCP beside UDP"]
     "calm", "Nothing is lost", "seed=1",
         "TCP shakes hands first, and then slides its window over the sentence. UDP just sends.";
+    "send", "Send your own words", "by-hand=on&seed=1",
+        "A client sends the same words by TCP and by UDP, one word in each packet. Press “Send”, or press a \
+         word to lose it.";
     "hole", "A sentence with a hole", "seed=1&cues=Sdrop%202",
         "The second word is lost in both protocols. UDP delivers the rest, and TCP waits for a resend.";
     "game", "A game", "example=game&packets=12&window=16&seed=1&cues=Sdrop%204",
         "One position is lost. With UDP the player moves on. With TCP the player freezes, and then jumps.";
+
+    ["How fast TCP sends"]
     "slow-reader", "A slow reader", "protocol=tcp&window=3&reading=400&seed=1",
         "The server reads slowly. Its buffer fills, the window closes, and the client waits.";
     "back-off", "Lost three times", "protocol=tcp&seed=1&cues=Sdrop%207_Sdrop%207_Sdrop%207",
@@ -29,86 +29,70 @@ lab_kit::presets! { Transport::PARAMS;
         "A file of one megabyte needs seven round trips after the handshake, because the window starts at 10 packets.";
     "sawtooth", "A file with 1 % loss", "example=file&packets=5000&window=64&loss=10&round-trip=500&seed=1",
         "Each loss halves the window, and each round trip adds one packet.";
+
+    ["Old packets"]
     "old-syn", "An old SYN", "protocol=tcp&seed=1&cues=Soldsyn",
         "A SYN of an earlier connection arrives first. The client answers with a reset, and the server forgets it.";
     "two-way", "A two-way handshake", "protocol=tcp&mistake=two-way-handshake&seed=1&cues=Soldsyn",
         "The server does not wait for a third packet. It opens a connection for an old SYN.";
-    "wrap", "One bit is not enough", "protocol=tcp&sequence-bits=1&overtaking=on&seed=1&cues=Shold",
-        "The first word is delayed until its sequence number is in use again. The server takes it for the third.";
+    "overtaking", "Packets overtake each other", "protocol=tcp&packets=3&window=2&overtaking=on&seed=1",
+        "Each packet takes its own time. The tab Check tries every order of arrival, and TCP delivers in order.";
     "alternating-bit", "One bit is enough", "example=alternating-bit&packets=1&seed=1",
         "Packets keep their order, so one bit tells a new value from a resend. Chance chooses each step.";
+    "wrap", "One bit is not enough", "protocol=tcp&sequence-bits=1&overtaking=on&seed=1&cues=Shold",
+        "The first word is delayed until its sequence number is in use again. The server takes it for the third.";
+
+    ["Peer to peer"]
     "call", "Two browsers behind routers", "example=call&packets=1&seed=1",
         "Each browser learns its public address by STUN. Both send, so both routers let the other one in.";
     "relay", "A call that needs TURN", "example=call&alice-nat=symmetric&packets=1&seed=1",
         "Alice’s router takes a new port for each destination. No direct path works, so TURN relays the call.";
-    "overtaking", "Packets overtake each other", "protocol=tcp&packets=3&window=2&overtaking=on&seed=1",
-        "Each packet takes its own time. The tab Check tries every order of arrival, and TCP delivers in order.";
-    "send", "Send your own words", "by-hand=on&seed=1",
-        "A client sends the same words by TCP and by UDP, one word in each packet. Press “Send”, or press a \
-         word to lose it.";
 }
 
 impl Lab for Transport {
-    const CARD: Card = Card {
-        slug: "transport",
-        title: lesson::TITLE,
-        question: "What does TCP do for you, and what does it cost?",
-        chapter: crate::TITLE,
-        injected_fault: "Loses a data packet",
-        check: Some(
-            "Whichever packet is lost, does TCP deliver all data in order? And UDP, with Protocol set to udp?",
-        ),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "transport",
+            title: lesson::TITLE,
+            question: "What does TCP do for you, and what does it cost?",
+            chapter: crate::TITLE,
+            check: Some(
+                "Whichever packet is lost, does TCP deliver all data in order? And UDP, with Protocol set to udp?",
+            ),
+            picture: "One sentence goes by TCP and by UDP, and a word is lost",
+            ..Card::NONE
+        },
+        params: Transport::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::own_words::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "a receive window of two, and three packets that keep their order unless Overtaking is on",
+                preset: None,
+                params: &[("packets", 3), ("window", 2), ("loss", 0)],
+                budgets: &[],
+                measure: "packets",
+            }),
+            coverage: trials::COVERAGE,
+            grids: trials::GRIDS,
+            tallies: trials::TALLIES,
+            trials: trials::TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::steps(100_000),
+            formulas: metrics::FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PICTURE: &'static str = "One sentence goes by TCP and by UDP, and a word is lost";
-    const PARAMS: &'static [Param] = Transport::PARAMS;
-    const EDITED_PARAMS: usize = 1;
-    const CHOICES: &[(&str, &[&str])] = &[
-        ("example", &["a sentence", "a game", "a file", "a call", "alternating bit"]),
-        ("protocol", &["both", "TCP", "UDP"]),
-        ("mistake", &["none", "no resend", "ignores the window", "two-way handshake"]),
-        ("alice-nat", &["none", "full cone", "restricted", "port-restricted", "symmetric"]),
-        ("bob-nat", &["none", "full cone", "restricted", "port-restricted", "symmetric"]),
-    ];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("TCP beside UDP", &["send", "calm", "hole", "game"]),
-        ("How fast TCP sends", &["slow-reader", "back-off", "file", "sawtooth"]),
-        ("Old packets", &["old-syn", "two-way", "overtaking", "alternating-bit", "wrap"]),
-        ("Peer to peer", &["call", "relay"]),
-    ];
-    const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
-    const SCENARIO: Scenario = SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("lose a second packet", "Which protocol fills the holes, and when?");
-    const FIRST_TRY_AFTER: Option<&'static str> = Some("client opens");
-    const USAGE: Usage = super::own_words::STEPS.with(Usage::of(&[]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const COVERAGE: Coverage = trials::COVERAGE;
-    const TRIALS: &'static [Trial] = trials::TRIALS;
-    const TALLIES: &'static [Tally] = trials::TALLIES;
-    const GRIDS: &'static [Grid] = trials::GRIDS;
-    const FORMULAS: &'static [Formula] = metrics::FORMULAS;
-    const MEASURE: Length = Length::steps(100_000);
-    const SMALL: Option<Small> = Some(Small {
-        parts: "a receive window of two, and three packets that keep their order unless Overtaking is on",
-        preset: None,
-        params: &[("packets", 3), ("window", 2), ("loss", 0)],
-        budgets: &[],
-        measure: "packets",
-    });
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Ok(Transport::read(params))
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        let State::Transfer(transfer) = state else { return None };
-        Some(self.next_loss(transfer))
     }
 
     fn concerns(&self, law: &str) -> bool {

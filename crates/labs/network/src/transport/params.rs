@@ -56,15 +56,18 @@ kernel::params! {
     pub struct Transport {
         /// A client sends a sentence, a game’s positions or a file. A call connects two browsers by WebRTC.
         /// The alternating bit is a textbook protocol.
-        major example: Example = 0, Example::RANGE, "Example";
+        major example: Example = 0, Example::RANGE, "Example",
+            labels: &["a sentence", "a game", "a file", "a call", "alternating bit"];
         /// What carries the sentence or the game. With both, the properties are about TCP. A file always goes by TCP.
-        major protocol: Protocols = 0, Protocols::RANGE, "Protocol";
+        major protocol: Protocols = 0, Protocols::RANGE, "Protocol",
+            labels: &["both", "TCP", "UDP"];
         /// How many of 1,000 data packets the network loses at random: 10 ‰ is 1 %.
         major loss: u32 = 0, Linear(0, 300), "Loss", "‰";
         /// How many packets the server’s buffer holds. A correct client never has more on their way.
         major window: u32 = 4, Log(1, 512), "Receive window", "packets";
         /// A rule of TCP that is left out on purpose.
-        major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "no resend", "ignores the window", "two-way handshake"];
         /// How many packets the client has to send. A packet of a file has 1,460 bytes.
         minor packets: u32 = 7, Log(1, 10_000), "Packets";
         /// How long a packet and its acknowledgement take together (RTT).
@@ -76,13 +79,15 @@ kernel::params! {
         /// The size of a sequence number. Small numbers repeat soon, and the window may use only half of them.
         minor sequence_bits: u8 = 32, Linear(1, 32), "Sequence number", "bits";
         /// The kind of NAT in Alice’s router, in a call. Each kind lets in less than the one before.
-        minor alice_nat: Nat = 3, Nat::RANGE, "Alice’s NAT";
+        minor alice_nat: Nat = 3, Nat::RANGE, "Alice’s NAT",
+            labels: &["none", "full cone", "restricted", "port-restricted", "symmetric"];
         /// The kind of NAT in Bob’s router, in a call. Each kind lets in less than the one before.
-        minor bob_nat: Nat = 3, Nat::RANGE, "Bob’s NAT";
+        minor bob_nat: Nat = 3, Nat::RANGE, "Bob’s NAT",
+            labels: &["none", "full cone", "restricted", "port-restricted", "symmetric"];
         /// Whether a TURN server relays a call that finds no direct path.
         minor turn: bool = 1, Switch, "TURN server";
         /// The client sends nothing but your own words, by TCP and by UDP.
-        minor by_hand: bool = 0, Switch, "Your words, by hand";
+        hidden by_hand: bool = 0, Switch, "Your words, by hand";
     }
 }
 

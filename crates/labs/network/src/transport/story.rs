@@ -5,14 +5,15 @@ use super::properties::{
     AGREE, ARRIVES, BLOCKED, CONNECT, DIRECT, DUPLICATE, ONCE, ORDER, RESET, ROOM, TIMED_OUT,
     UDP_ARRIVES, UDP_ORDER,
 };
-use lab_kit::guide::Evidence::{Counted, Marked, Seen};
 use lab_kit::guide::Go::{
-    Clock, From, InjectedFault, Judged, Main, Reaches, Rest, Said, Skip, Tab, Touch,
+    Clock, From, InjectFault, Judged, Main, Reaches, Rest, Said, Skip, Tab, Touch,
 };
 use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Marked, Seen};
+use lab_kit::play::Tested;
 
 /// The topic whose picture keeps the handshake after its end.
 pub(super) const HANDSHAKE: &str = "handshake";
@@ -132,8 +133,75 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
+const CHALLENGES: &[Challenge] = &[
+    Challenge {
+        key: "time-out",
+        title: "Force a timeout",
+        ask: "Lose one packet so that TCP resends a word only after its timeout.",
+        task: Task {
+            from: "calm&protocol=tcp",
+            goals: &[Goal::See(TIMED_OUT)],
+            may: &["lose", "drop"],
+            moves: 1,
+            steps: 40,
+        },
+        goal_texts: &[],
+        guess: None,
+        hint: "Three duplicate acknowledgements cause a resend at once. Each needs a later packet that arrives.",
+        why: "Near the end, too few packets follow to reveal the loss. The client waits a whole second.",
+    },
+    Challenge {
+        key: "five-round-trips",
+        title: "Five round trips",
+        ask: "This file of 300 packets needs 38 round trips. Change one parameter so that it needs five.",
+        task: Task {
+            from: "file&packets=300&window=8",
+            goals: &[Goal::AtMost("round_trips", 5.0), Goal::AtLeast("read", 300.0)],
+            may: &["window=", "round-trip=", "sequence-bits="],
+            moves: 1,
+            steps: 700,
+        },
+        goal_texts: &["The file needs at most 5 round trips", "All 300 packets are read"],
+        guess: Some(Guess {
+            ask: "The server’s buffer has room for all 300 packets of a file. Do four round trips suffice?",
+            scene: "file&packets=300",
+            yes: Goal::AtMost("round_trips", 4.0),
+            why: "Slow start sends 10, 20, 40 and 80 packets in four round trips. That is only 150.",
+        }),
+        hint: "How many packets may be unacknowledged at a time?",
+        why: "TCP sends at most one receive window in each round trip. With 150 packets or more, only slow start \
+              limits this file.",
+    },
+    Challenge {
+        key: "no-relay",
+        title: "No relay",
+        ask: "Alice has a symmetric NAT, and there is no TURN server. Choose a NAT for Bob that lets them connect.",
+        task: Task {
+            from: "relay&turn=off",
+            goals: &[Goal::Keep(CONNECT), Goal::See(DIRECT)],
+            may: &["bob-nat="],
+            moves: 1,
+            steps: 30,
+        },
+        goal_texts: &[],
+        guess: None,
+        hint: "Bob knows Alice’s public host, but not the port that her router uses for him.",
+        why: "Bob’s router no longer checks the port, so Alice’s packet gets in. Bob answers to the port that it \
+              came from.",
+    },
+];
+
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: ORDER, by: &[Seen(BLOCKED), Seen(TIMED_OUT)] },
+    Tested { law: UDP_ORDER, by: &[Marked("loses UDP packet")] },
+    Tested { law: UDP_ARRIVES, by: &[Marked("loses UDP packet")] },
+    Tested { law: ONCE, by: &[Seen(DUPLICATE), Marked("the network loses")] },
+    Tested { law: ROOM, by: &[Counted("read", 1)] },
+    Tested { law: AGREE, by: &[Seen(RESET)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
         "Exponential backoff",
         "An old SYN",
         "A two-way handshake",
@@ -144,83 +212,11 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "A call that needs a relay",
         "Packets in any order",
     ],
-    &[
-        ("Force a timeout", &[]),
-        ("Five round trips", &["The file needs at most 5 round trips", "All 300 packets are read"]),
-        ("No relay", &[]),
-    ],
-);
-
-const CHALLENGES: &[Challenge] = &[
-    Challenge {
-        key: "time-out",
-        ask: "Lose one packet so that TCP resends a word only after its timeout.",
-        task: Task {
-            from: "calm&protocol=tcp",
-            goals: &[Goal::See(TIMED_OUT)],
-            may: &["lose", "drop"],
-            moves: 1,
-            steps: 40,
-        },
-        guess: None,
-        hint: "Three duplicate acknowledgements cause a resend at once. Each needs a later packet that arrives.",
-        why: "Near the end, too few packets follow to reveal the loss. The client waits a whole second.",
-    },
-    Challenge {
-        key: "five-round-trips",
-        ask: "This file of 300 packets needs 38 round trips. Change one parameter so that it needs five.",
-        task: Task {
-            from: "file&packets=300&window=8",
-            goals: &[Goal::AtMost("round_trips", 5.0), Goal::AtLeast("read", 300.0)],
-            may: &["window=", "round-trip=", "sequence-bits="],
-            moves: 1,
-            steps: 700,
-        },
-        guess: Some(Guess {
-            ask: "The server’s buffer has room for all 300 packets of a file. Do four round trips suffice?",
-            scene: "file&packets=300",
-            yes: Goal::AtMost("round_trips", 4.0),
-        }),
-        hint: "How many packets may be unacknowledged at a time?",
-        why: "TCP sends at most one receive window in each round trip. With 150 packets or more, only slow start \
-              limits this file.",
-    },
-    Challenge {
-        key: "no-relay",
-        ask: "Alice has a symmetric NAT, and there is no TURN server. Choose a NAT for Bob that lets them connect.",
-        task: Task {
-            from: "relay&turn=off",
-            goals: &[Goal::Keep(CONNECT), Goal::See(DIRECT)],
-            may: &["bob-nat="],
-            moves: 1,
-            steps: 30,
-        },
-        guess: None,
-        hint: "Bob knows Alice’s public host, but not the port that her router uses for him.",
-        why: "Bob’s router no longer checks the port, so Alice’s packet gets in. Bob answers to the port that it \
-              came from.",
-    },
-];
-
-pub const ANSWERS: &[(&str, &str)] = &[(
-    "five-round-trips",
-    "Slow start sends 10, 20, 40 and 80 packets in four round trips. That is only 150.",
-)];
-
-pub const SCENARIO: Scenario =
-    Scenario::new("example loss packets round-trip reading overtaking", &[Work::Count("read")]);
-
-pub(super) const PLAY: Play = Play {
-    preset: "send",
-    param: "loss",
-    tested_by: &[
-        (ORDER, &[Seen(BLOCKED), Seen(TIMED_OUT)]),
-        (UDP_ORDER, &[Marked("loses UDP packet")]),
-        (UDP_ARRIVES, &[Marked("loses UDP packet")]),
-        (ONCE, &[Seen(DUPLICATE), Marked("the network loses")]),
-        (ROOM, &[Counted("read", 1)]),
-        (AGREE, &[Seen(RESET)]),
-    ],
+    scenario: Scenario::new(
+        "example loss packets round-trip reading overtaking",
+        &[Work::Count("read")],
+    ),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {
@@ -234,7 +230,7 @@ pub const GUIDE: Guide = Guide {
         say: "TCP keeps each packet until it is acknowledged, and resends a lost one.",
         offer: "Try it without resends",
         without: Stop::new(
-            &[From("calm&protocol=tcp&mistake=no-resend"), InjectedFault, Judged(ARRIVES)],
+            &[From("calm&protocol=tcp&mistake=no-resend"), InjectFault, Judged(ARRIVES)],
             Law(ARRIVES),
             "The hole is never filled, and the words behind it wait for ever.",
         ),

@@ -10,18 +10,21 @@ use super::router::Nat;
 use lab_kit::check::Trial::{self, Breaks, Broken, Counted, Grids, Proved, Shows};
 use lab_kit::check::grid::{Axis, Claim, Grid};
 use lab_kit::check::tally::{Published, Tally};
-use lab_kit::check::{Coverage, Mean, Mistake};
+use lab_kit::check::{BudgetName, Coverage, FaultParam, Mean, Mistake};
 
 const NO_RELAY: &str = "No TURN server relays the call.";
 
 pub const COVERAGE: Coverage = Coverage {
     size: &["packets", "window"],
-    faults: &[
-        ("lost packets", "lost packet"),
-        ("early timeouts", "early timeout"),
-        ("old SYNs", "old SYN"),
+    budgets: &[
+        BudgetName::fault("lost packets", "lost packet"),
+        BudgetName::fault("early timeouts", "early timeout"),
+        BudgetName::fault("old SYNs", "old SYN"),
     ],
-    fault_params: &[("loss", "lost packets"), ("overtaking", "")],
+    fault_params: &[
+        FaultParam { param: "loss", budget: "lost packets" },
+        FaultParam { param: "overtaking", budget: "" },
+    ],
     mistakes: &[
         Mistake::new(
             "protocol=udp&example=sentence|game",

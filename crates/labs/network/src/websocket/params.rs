@@ -28,9 +28,10 @@ kernel::params! {
         minor retry: Span = 1_500, Range::Log(100, 20_000), "reconnect delay", "ms";
         /// Show all four transports, or one alone: model checking of one is much faster.
         minor way: u32 = 0,
-            Range::Choice(&["all", "polling", "long-polling", "events", "websocket"]), "transport";
+            Range::Choice(&["all", "polling", "long-polling", "events", "websocket"]), "transport",
+            labels: &["all four", "polling", "long polling", "server-sent events", "WebSocket"];
         /// Nobody sends but you, and the picture follows your one message through all four transports.
-        minor by_hand: bool = 0, Range::Switch, "one message, by hand";
+        hidden by_hand: bool = 0, Range::Switch, "one message, by hand";
     }
 }
 

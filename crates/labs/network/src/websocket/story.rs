@@ -4,11 +4,12 @@ use super::lesson;
 use super::model::Link;
 use super::properties::{EVENTS, LONG_POLLING, NOTHING, POLLING, SERVER, SOCKET};
 use super::transport::Transport;
-use lab_kit::guide::Evidence::{self, Marked};
 use lab_kit::guide::Go::{self, Clock, Do, Fire, From, Judged, Reaches, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{self, Marked};
+use lab_kit::play::Tested;
 
 const LOST: Stop = Stop::new(
     &[From("back-without-a-word"), Said("sends 101"), Skip, Judged(SOCKET)],
@@ -151,30 +152,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Server-sent events",
-        "Polling as fast as possible",
-        "A connection for each poll",
-        "Long polling without a cursor",
-        "A WebSocket loses a text",
-    ],
-    &[
-        ("Lose nothing", &[]),
-        ("Sent, and lost", &[]),
-        (
-            "Cheap polling",
-            &[
-                "News arrives within 0.5 s on average",
-                "The overhead is at most 1,600 bytes a second",
-            ],
-        ),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "lose-nothing",
+        title: "Lose nothing",
         ask: "Every connection will break after three seconds. Change one parameter so that no \
               transport loses a text.",
         task: Task {
@@ -184,17 +165,21 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 400,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "A page uses long polling, and no connection breaks. Does all news arrive if the \
                   page never says what it has received?",
             scene: "way=long-polling&cursor=off&seed=7",
             yes: Goal::Keep(NOTHING),
+            why: "After each response, the server has no request until the next one arrives. Without a \
+         cursor, that request does not ask for the news of this gap.",
         }),
         hint: "After a reconnect, how can the server know what the page has missed?",
         why: "The cursor says where to continue. A faster reconnect only makes the gap shorter.",
     },
     Challenge {
         key: "sent-and-lost",
+        title: "Sent, and lost",
         ask: "This WebSocket has no cursor. Make the server miss a text that the page has sent.",
         task: Task {
             from: "way=websocket&cursor=off&latency=500&words-every=20000&seed=3",
@@ -203,6 +188,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 300,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Wait until the WebSocket is open. A text is then on its way for half a second.",
         why: "Sending only puts a text into a buffer. The page must keep each text until the \
@@ -210,6 +196,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "cheap-polling",
+        title: "Cheap polling",
         ask: "You may only poll. Deliver news within 0.5 s on average, with at most 1,600 bytes \
               of overhead a second.",
         task: Task {
@@ -219,6 +206,10 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 100,
         },
+        goal_texts: &[
+            "News arrives within 0.5 s on average",
+            "The overhead is at most 1,600 bytes a second",
+        ],
         guess: None,
         hint: "News waits half the polling interval, and then travels for 120 ms. What does \
                every request carry along?",
@@ -243,28 +234,34 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
 ];
 
-pub(super) const SCENARIO: Scenario = Scenario::new(
-    "news-every words-every latency way",
-    &[Work::State("texts for the page", |machine| {
-        let frame = kernel::World::<super::WebSocket>::frame(machine, machine.now())?;
-        frame.model.ways().map(|transport| frame.state.of(transport).down.heard).min()
-    })],
-);
-
 /// Only a lost connection can lose a text.
 const DISCONNECTED: &[Evidence] = &[Marked("every connection broke")];
 
-pub(super) const PLAY: Play = Play {
-    preset: "send",
-    param: "poll-every",
-    tested_by: &[
-        (POLLING, DISCONNECTED),
-        (LONG_POLLING, DISCONNECTED),
-        (EVENTS, DISCONNECTED),
-        (SOCKET, DISCONNECTED),
-        (SERVER, DISCONNECTED),
-        (NOTHING, DISCONNECTED),
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: POLLING, by: DISCONNECTED },
+    Tested { law: LONG_POLLING, by: DISCONNECTED },
+    Tested { law: EVENTS, by: DISCONNECTED },
+    Tested { law: SOCKET, by: DISCONNECTED },
+    Tested { law: SERVER, by: DISCONNECTED },
+    Tested { law: NOTHING, by: DISCONNECTED },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Server-sent events",
+        "Polling as fast as possible",
+        "A connection for each poll",
+        "Long polling without a cursor",
+        "A WebSocket loses a text",
     ],
+    scenario: Scenario::new(
+        "news-every words-every latency way",
+        &[Work::State("texts for the page", |machine| {
+            let frame = kernel::World::<super::WebSocket>::frame(machine, machine.now())?;
+            frame.model.ways().map(|transport| frame.state.of(transport).down.heard).min()
+        })],
+    ),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

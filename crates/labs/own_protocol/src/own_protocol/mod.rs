@@ -32,6 +32,7 @@ mod advice;
 mod card;
 pub mod evidence;
 mod exercises;
+mod play;
 pub mod printout;
 mod questions;
 mod story;

@@ -12,13 +12,14 @@ kernel::params! {
     #[derive(Clone, Copy, Debug, PartialEq)]
     pub struct Params {
         /// How many requests the client sends, to any server. At 0 it sends the exercise’s few.
-        major requests: u8 = 0, Linear(0, 12), "Requests";
+        major requests: u8 = 0, Linear(0, 12), "Requests", zero: "the exercise’s own requests";
         /// How many servers run the script, unless the exercise fixes that.
         minor servers: u8 = 3, Linear(3, 5), "Servers";
         /// The requests, and the properties that judge their replies.
-        minor exercise: Key = 0, Key::RANGE, "Exercise";
+        hidden exercise: Key = 0, Key::RANGE, "Exercise", labels: &super::exercises::TITLES;
         /// The script, unless the link has its own.
-        minor example: Example = 0, Example::RANGE, "Script";
+        hidden example: Example = 0, Example::RANGE, "Script",
+            labels: &["the start", "a solution", "the story’s second fix", "the story’s third fix"];
     }
 }
 

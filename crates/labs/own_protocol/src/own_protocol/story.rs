@@ -3,13 +3,14 @@
 use super::exercises::Key;
 use super::lesson;
 use super::properties::{DONE, RUNS};
-use lab_kit::guide::Evidence::{self, Seen};
 use lab_kit::guide::Go::{self, Do, From, Hold, Judged, Lose, Main, Rest, Said, Skip, Touch};
 use lab_kit::guide::Goal::AtMost;
 use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Look, Play, Practice, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{self, Seen};
+use lab_kit::play::Tested;
 
 pub const SPREAD: &str = Key::Broadcast.exercise().goal.name;
 const UNIQUE: &str = Key::UniqueIds.exercise().safety.name;
@@ -217,6 +218,8 @@ const CHALLENGES: &[Challenge] = &{
         ask: "This script never resends. Does it pass a test with twelve requests on a network that loses nothing?",
         scene: "broadcast&requests=12",
         yes: AtMost("missed", 0.0),
+        why: "Every message arrives, so every server learns all twelve values. A test finds only the faults that happen \
+              in it.",
     });
     all
 };
@@ -226,42 +229,37 @@ const fn challenge(nth: usize) -> Challenge {
     let task = Task::of_text(from, &["script="]);
     Challenge {
         key: exercise.key,
+        title: exercise.title,
         ask: exercise.summary,
         task,
+        goal_texts: &[],
         guess: None,
         hint: exercise.hints[0],
         why,
     }
 }
 
-pub const ANSWERS: &[(&str, &str)] = &[(
-    "broadcast",
-    "Every message arrives, so every server learns all twelve values. A test finds only the faults that happen in it.",
-)];
-
-const TITLES: [(&str, &[&str]); COUNT] =
-    each!(|nth| (Key::ALL[nth].exercise().title, [].as_slice()));
-
-pub const PRACTICE: Practice = Practice::new(
-    &["A harmless duplicate", "A harmful duplicate", "A forgotten counter", "An overtaken message"],
-    &TITLES,
-);
-
-pub const SCENARIO: Scenario =
-    Scenario::new("requests servers exercise example", &[Work::Seen(DONE)]);
-
 /// An exercise's law is tested once a run has shown that exercise's success.
 const SUCCESSES: &[[Evidence; 1]] = &each!(|nth| [Seen(Key::ALL[nth].exercise().success.name)]);
-const TESTED_BY: [(&str, &[Evidence]); COUNT + 1] = {
-    let (mut all, mut nth) = ([(RUNS, &[Seen(DONE)] as &[Evidence]); COUNT + 1], 0);
+pub(super) const TESTED: &[Tested] = &{
+    let (mut all, mut nth) = ([Tested { law: RUNS, by: &[Seen(DONE)] }; COUNT + 1], 0);
     while nth < COUNT {
-        all[nth] = (Key::ALL[nth].exercise().safety.name, &SUCCESSES[nth]);
+        all[nth] = Tested { law: Key::ALL[nth].exercise().safety.name, by: &SUCCESSES[nth] };
         nth += 1;
     }
     all
 };
 
-pub const PLAY: Play = Play { preset: "broadcast", param: "requests", tested_by: &TESTED_BY };
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "A harmless duplicate",
+        "A harmful duplicate",
+        "A forgotten counter",
+        "An overtaken message",
+    ],
+    scenario: Scenario::new("requests servers exercise example", &[Work::Seen(DONE)]),
+    ..Practice::NONE
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

@@ -1,29 +1,38 @@
 //! Card, presets and trials.
 
 use super::lesson;
-use super::messages::Action;
 use super::model::State;
 use super::properties::{ENDS, ONCE, OWN, REJECTED, SOLD_OUT, TWO};
 use super::rules::{Guard, Lock, OneSeat};
 use super::story::GUIDE;
-use kernel::Param;
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
-use lab_kit::guide::{Guide, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { OneSeat::PARAMS;
+    ["One Redis server"]
     "key", "A key with a TTL", "seats=18&seed=1",
         "Two buyers want the same seats. A lock in Redis lets one buyer pay at a time.";
+    "buy", "Buy a seat", "pause=20&by-hand=on&seed=1",
+        "A buyer locks a seat in Redis while it pays. Let A buy a seat, or let both buyers try for the same one.";
+    "checked", "A conditional write", "guard=only-if-free&seats=18&seed=1",
+        "A lock in Redis lets one buyer pay at a time. The database sells a seat only if it is still free.";
     "paused", "A pause of a minute", "seats=1&seed=1&cues=Sstall",
         "Buyer A pauses while it pays. Its lock expires, and the seat is sold twice.";
     "tokens", "Tokens are not enough", "guard=token-on-write&pause=13&seats=1&seed=1&cues=Sstall",
         "Both buyers read that the seat is free. Their writes arrive in token order, so both are accepted.";
+
+    ["Locks in the database"]
     "row", "Row lock", "lock=row&seats=2&seed=1&cues=Sstall",
         "A row lock does not expire. The seat is safe, but buyer B waits for the whole pause.";
     "cron", "Status and cron job", "lock=status&guard=only-if-free&wants=different-seats&pausing=40&seed=1",
         "An expired reservation blocks its seat until the cron job clears it.";
+    "crosswise", "Two seats: deadlock", "lock=row&wants=pairs-crosswise&buyers=5&gap=0&seats=4&seed=1",
+        "Buyers lock the same two seats in opposite orders. Each waits for the other: a deadlock.";
+    "stadium", "One lock for the stadium", "lock=row&scope=stadium&wants=different-seats&buyers=4&payment=300&seed=1",
+        "Four buyers want different seats, but share one lock. Five minutes a payment make 12 seats an hour.";
+
+    ["Redlock"]
     "jump", "Redlock: a clock jumps", "lock=redlock&partitioned=on&seats=2&seed=1",
         "Buyer A locks Redis 1, 2 and 3. The clock of Redis 3 jumps, and buyer B locks 3, 4 and 5.",
         &[(6, 900_000, "jump 3")];
@@ -33,14 +42,6 @@ lab_kit::presets! { OneSeat::PARAMS;
         "Buyer A pauses after Redlock's time check. Five servers do no better than one.";
     "race", "Redlock: no majority", "lock=redlock&buyers=3&gap=0&seats=2&seed=1",
         "Three buyers race for five servers. If no buyer gets three, all release their keys and retry.";
-    "crosswise", "Two seats: deadlock", "lock=row&wants=pairs-crosswise&buyers=5&gap=0&seats=4&seed=1",
-        "Buyers lock the same two seats in opposite orders. Each waits for the other: a deadlock.";
-    "stadium", "One lock for the stadium", "lock=row&scope=stadium&wants=different-seats&buyers=4&payment=300&seed=1",
-        "Four buyers want different seats, but share one lock. Five minutes a payment make 12 seats an hour.";
-    "checked", "A conditional write", "guard=only-if-free&seats=18&seed=1",
-        "A lock in Redis lets one buyer pay at a time. The database sells a seat only if it is still free.";
-    "buy", "Buy a seat", "pause=20&by-hand=on&seed=1",
-        "A buyer locks a seat in Redis while it pays. Let A buy a seat, or let both buyers try for the same one.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -112,78 +113,42 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for OneSeat {
-    const CARD: Card = Card {
-        slug: "one-seat",
-        title: lesson::TITLE,
-        question: "How is a seat sold only once, when its buyer may pause for a minute?",
-        chapter: crate::TITLE,
-        injected_fault: "Pauses the buyer who holds the lock, during its payment",
-        check: Some("Can any order of requests, pauses and expiries sell one seat twice?"),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "one-seat",
+            title: lesson::TITLE,
+            question: "How is a seat sold only once, when its buyer may pause for a minute?",
+            chapter: crate::TITLE,
+            check: Some("Can any order of requests, pauses and expiries sell one seat twice?"),
+            picture: "Two locks and a pause as bars in time, above a seat that is sold twice.",
+            ..Card::NONE
+        },
+        params: OneSeat::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::sale::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "two buyers, one seat or one pair, and three servers for Redlock",
+                preset: None,
+                params: &[("seats", 1), ("buyers", 2), ("servers", 3), ("pausing", 0)],
+                budgets: &[],
+                measure: "seats",
+            }),
+            coverage: super::coverage::COVERAGE,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec { formulas: super::metrics::FORMULAS, ..MeasureSpec::NONE },
+        ..Spec::NONE
     };
-    const PARAMS: &'static [Param] = OneSeat::PARAMS;
-    const EDITED_PARAMS: usize = 1;
-    const CHOICES: &[(&str, &[&str])] = &[
-        ("lock", &["none", "row lock", "status column", "key in Redis", "Redlock"]),
-        (
-            "guard",
-            &["nothing", "tokens on writes", "tokens on reads and writes", "that the seat is free"],
-        ),
-        (
-            "wants",
-            &[
-                "the same seat",
-                "different seats",
-                "pairs, in the same order",
-                "pairs, in opposite orders",
-            ],
-        ),
-        (
-            "mistake",
-            &["none", "deletes any owner’s lock", "locks never expire", "cron job is stopped"],
-        ),
-    ];
-    const ZEROS: &[(&str, &str)] =
-        &[("gap", "all buyers arrive at once"), ("cron", "expiry is checked on reading")];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("One Redis server", &["buy", "checked", "key", "paused", "tokens"]),
-        ("Locks in the database", &["row", "cron", "crosswise", "stadium"]),
-        ("Redlock", &["jump", "before", "after", "race"]),
-    ];
-    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
-        "save-the-seat",
-        "The lock expires on all five servers during the pause. Buyer B then gets a majority and buys, and A still writes afterwards.",
-    )];
-    const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const SCENARIO: lab_kit::guide::Scenario = super::story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("pause the buyer with the lock", "Is the seat still sold only once?");
-    const USAGE: Usage = super::sale::STEPS.with(Usage::of(&[]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const FORMULAS: &'static [Formula] = super::metrics::FORMULAS;
-    const PICTURE: &'static str =
-        "Two locks and a pause as bars in time, above a seat that is sold twice.";
-    const SMALL: Option<Small> = Some(Small {
-        parts: "two buyers, one seat or one pair, and three servers for Redlock",
-        preset: None,
-        params: &[("seats", 1), ("buyers", 2), ("servers", 3), ("pausing", 0)],
-        budgets: &[],
-        measure: "seats",
-    });
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         let model = OneSeat::read(params);
         Ok(OneSeat { seats: model.seats.max(model.at_once()), ..model })
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        (state.sold(1) < state.seats.len()).then_some(Action::Stall)
     }
 
     fn concerns(&self, law: &str) -> bool {

@@ -1,11 +1,18 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, FaultParam, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["buyers", "seats"],
-    faults: &[("pauses", "pause"), ("crashes", "crash"), ("clock jumps", "clock jump")],
-    fault_params: &[("pausing", "pauses"), ("partitioned", "")],
+    budgets: &[
+        BudgetName::fault("pauses", "pause"),
+        BudgetName::fault("crashes", "crash"),
+        BudgetName::fault("clock jumps", "clock jump"),
+    ],
+    fault_params: &[
+        FaultParam { param: "pausing", budget: "pauses" },
+        FaultParam { param: "partitioned", budget: "" },
+    ],
     mistakes: &[
         Mistake::new(
             "guard=nothing&lock=none",

@@ -77,9 +77,11 @@ kernel::params! {
     #[derive(Clone, Debug)]
     pub struct OneSeat {
         /// A row lock, a status column with an expiry, a key in Redis, or Redlock over several Redis servers.
-        major lock: Lock = 3, Lock::RANGE, "Lock";
+        major lock: Lock = 3, Lock::RANGE, "Lock",
+            labels: &["none", "row lock", "status column", "key in Redis", "Redlock"];
         /// What the database checks before it sells a seat. Redlock gives no tokens, so token checks do nothing there.
-        major guard: Guard = 0, Guard::RANGE, "Database checks";
+        major guard: Guard = 0, Guard::RANGE, "Database checks",
+            labels: &["nothing", "tokens on writes", "tokens on reads and writes", "that the seat is free"];
         /// The time to live: after this time a lock expires. A row lock has no TTL.
         major lifetime: u64 = 10, Log(1, 600), "Lock TTL", "s";
         /// How long a paused buyer does nothing.
@@ -91,25 +93,29 @@ kernel::params! {
         /// How many seats are for sale. There are at least two if buyers want pairs.
         minor seats: u8 = 12, Linear(1, 24), "Seats";
         /// Which seats buyers choose. A pair of seats is locked one seat after the other.
-        minor wants: Wants = 0, Wants::RANGE, "Buyers want";
+        minor wants: Wants = 0, Wants::RANGE, "Buyers want",
+            labels: &["the same seat", "different seats", "pairs, in the same order", "pairs, in opposite orders"];
         /// How long a buyer needs to pay, while it holds the lock.
         minor payment: u64 = 4, Log(1, 300), "Payment", "s";
         /// The share of payments during which the buyer pauses.
         minor pausing: u32 = 0, Linear(0, 100), "Random pauses", "%";
         /// The time between the arrivals of the buyers. At 0 they all race.
-        minor gap: u64 = 1, Linear(0, 10), "Buyers arrive every", "s";
+        minor gap: u64 = 1, Linear(0, 10), "Buyers arrive every", "s",
+            zero: "all buyers arrive at once";
         /// How often a cron job clears each expired status. At 0 the expiry is checked on reading.
-        minor cron: u64 = 20, Linear(0, 120), "Cron job every", "s";
+        minor cron: u64 = 20, Linear(0, 120), "Cron job every", "s",
+            zero: "expiry is checked on reading";
         /// How many Redis servers Redlock uses.
         minor servers: u8 = 5, Linear(3, 5), "Redlock servers";
         /// Buyer A reaches only the first majority of Redlock's servers, and the other buyers only the last.
         minor partitioned: bool = 0, Switch, "Network partition";
         /// Buyers delete a lock without comparing its owner, locks never expire, or the cron job does not run.
-        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "deletes any owner’s lock", "locks never expire", "cron job is stopped"];
         /// If on, Check assumes that messages and timers keep their times. If off, any step may be late.
         minor punctual: bool = 0, Switch, "Check trusts timing";
         /// A buyer comes only when you send it, for the seat that you choose.
-        minor by_hand: bool = 0, Switch, "by hand";
+        hidden by_hand: bool = 0, Switch, "by hand";
     }
 }
 

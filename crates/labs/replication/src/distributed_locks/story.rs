@@ -3,12 +3,13 @@
 use super::lesson;
 use super::properties::{ENDS, ONCE, OWN, SOLD_OUT, TWO};
 use super::rules::{OneSeat, Phase};
-use lab_kit::guide::Evidence::{Counted, Marked, Seen};
 use lab_kit::guide::Go::{self, Do, From, Judged, Main, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::Look::{Figure, Law, Named, Stage};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Marked, Seen};
+use lab_kit::play::Tested;
 
 /// Plays on until no buyer is releasing a lock.
 const ANSWERED: Go =
@@ -123,27 +124,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Reads record their token",
-        "Redlock: a clock jumps",
-        "Redlock: an early pause",
-        "Redlock: a late pause",
-        "Releasing another’s lock",
-        "A lock without a TTL",
-        "Smaller locks",
-        "A proof that trusts timing",
-    ],
-    &[
-        ("Sell a seat twice", &[]),
-        ("Save the seat", &[]),
-        ("Sell all seats", &["All 4 seats are sold"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "sell-twice",
+        title: "Sell a seat twice",
         ask: "With Redlock, a buyer needs the locks of three of five Redis servers. No buyer pauses. Disturb one Redis server so that the seat is sold twice.",
         task: Task {
             from: "jump&seats=1&payment=8&cues=",
@@ -152,6 +136,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 80,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Which server do both buyers reach? Act soon after A has its lock.",
         why: "The two majorities share only Redis 3. When that server loses its key, both buyers get three of \
@@ -159,6 +144,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "save-the-seat",
+        title: "Save the seat",
         ask: "Buyer A pauses under Redlock. Choose a check in the database that sells every seat once.",
         task: Task {
             from: "after",
@@ -167,16 +153,19 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 150,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Do five lock servers protect the seat from a pause during the payment?",
             scene: "after",
             yes: Goal::Keep(ONCE),
+            why: "The lock expires on all five servers during the pause. Buyer B then gets a majority and buys, and A still writes afterwards.",
         }),
         hint: "Five independent servers share no counter.",
         why: "Redlock gives no fencing tokens. A conditional write needs none: the database checks and sells in one step.",
     },
     Challenge {
         key: "sell-all",
+        title: "Sell all seats",
         ask: "Five buyers deadlock over pairs of seats. Change only the lock granularity, and sell all four seats.",
         task: Task {
             from: "crosswise",
@@ -185,6 +174,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 150,
         },
+        goal_texts: &["All 4 seats are sold"],
         guess: None,
         hint: "A deadlock needs buyers who hold one lock and wait for a second.",
         why: "One lock covers both seats, so no buyer waits while it holds a lock. Locking in a fixed order works too.",
@@ -200,20 +190,29 @@ const fn shield(under: &'static str, say: &'static str) -> Safeguard {
     Safeguard { under, say, offer: "Try one seat with only an expiring lock", without: PLAIN }
 }
 
-pub(super) const SCENARIO: Scenario = Scenario::new(
-    "pause buyers seats payment pausing gap partitioned punctual wants=same-seat \
-     wants=different-seats",
-    &[Work::Count("sold")],
-);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: ONCE, by: &[Counted("sold", 1), Marked("is sold to")] },
+    Tested { law: OWN, by: &[Seen(TWO), Marked("expires at")] },
+    Tested { law: ENDS, by: &[Marked("crashes"), Marked("expires at")] },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "buy",
-    param: "guard",
-    tested_by: &[
-        (ONCE, &[Counted("sold", 1), Marked("is sold to")]),
-        (OWN, &[Seen(TWO), Marked("expires at")]),
-        (ENDS, &[Marked("crashes"), Marked("expires at")]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Reads record their token",
+        "Redlock: a clock jumps",
+        "Redlock: an early pause",
+        "Redlock: a late pause",
+        "Releasing another’s lock",
+        "A lock without a TTL",
+        "Smaller locks",
+        "A proof that trusts timing",
     ],
+    scenario: Scenario::new(
+        "pause buyers seats payment pausing gap partitioned punctual wants=same-seat \
+     wants=different-seats",
+        &[Work::Count("sold")],
+    ),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

@@ -3,37 +3,42 @@
 use super::formulas::{FORMULAS, RUMOURS};
 use super::model::{ACCURATE, CLEARED, COMPLETE, KNOWN, REJOINS, SPREAD};
 use super::story::GUIDE;
-use super::{FailureDetector, lesson, messages::Action, rules::State};
-use kernel::{NodeStatus, Param, sweep::Length};
+use super::{FailureDetector, lesson, rules::State};
+use kernel::{NodeStatus, sweep::Length};
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
-use lab_kit::guide::{Guide, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { FailureDetector::PARAMS;
+    ["SWIM"]
     "slow", "Slow is not dead", "detector=swim&servers=100&timeout=5000&fault=pauses&fault-after=0&stops=log-n&persistence=4&seed=1",
         "Server s1 pauses and is suspected. It wakes up, and refutes the rumour in time.";
+
+    ["Gossip"]
+    "by-hand", "A thousand servers, by hand", "detector=gossip&servers=1000&seed=1",
+        "Each dot is a server, and only s2 gets the heartbeats of s1. Press “Crash s1”, and watch the news spread.";
+    "rumour", "Gossip to a thousand", "detector=gossip&servers=1000&timeout=1000&fault=crash&seed=1",
+        "Only s2 notices the crash. At first, the number of servers that know doubles each round.";
+    "dies-out", "A rumour dies out", "detector=gossip&servers=1000&timeout=1000&fault=crash&stops=counter&seed=1",
+        "Each sender stops at the first receiver that already knows. About a sixth never learn.";
+
+    ["Heartbeats"]
     "heartbeats", "Heartbeats to all", "seed=1",
         "Each heartbeat resets the timeouts. Crash or freeze s1, and watch them run out.";
     "bad-link", "One bad link", "fault=cut-link&seed=1",
         "Only s2 misses the heartbeats, and it declares a healthy server dead.";
     "majority", "A majority must agree", "detector=majority&fault=cut-link&seed=1",
         "The same link is partitioned. One suspicion among five servers is not enough.";
+    "phi", "Phi accrual", "detector=phi&jitter=1000&seed=1",
+        "Heartbeats arrive unevenly, so each server lengthens its own timeout.";
+
+    ["SWIM"]
     "helpers", "SWIM: indirect probes", "detector=swim&servers=4&fault=cut-link&helpers=1&round-robin=on&seed=1",
         "The ping from s2 is lost. A helper repeats it, and passes the ack back.";
     "swim", "SWIM finds a crash", "detector=swim&servers=1000&fault=crash&stops=log-n&persistence=4&seed=1",
         "One unanswered ping starts a suspicion. Three seconds later it becomes a verdict.";
     "any-time", "SWIM: a crash at any time", "detector=swim&servers=100&fault=crash-any-time&stops=log-n&persistence=4&seed=1",
         "The crash comes in a random round, so the next pings come later. On average it is noticed after two periods.";
-    "rumour", "Gossip to a thousand", "detector=gossip&servers=1000&timeout=1000&fault=crash&seed=1",
-        "Only s2 notices the crash. At first, the number of servers that know doubles each round.";
-    "dies-out", "A rumour dies out", "detector=gossip&servers=1000&timeout=1000&fault=crash&stops=counter&seed=1",
-        "Each sender stops at the first receiver that already knows. About a sixth never learn.";
-    "phi", "Phi accrual", "detector=phi&jitter=1000&seed=1",
-        "Heartbeats arrive unevenly, so each server lengthens its own timeout.";
-    "by-hand", "A thousand servers, by hand", "detector=gossip&servers=1000&seed=1",
-        "Each dot is a server, and only s2 gets the heartbeats of s1. Press “Crash s1”, and watch the news spread.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -109,74 +114,52 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for FailureDetector {
-    const CARD: Card = Card {
-        slug: "failure-detector",
-        title: lesson::TITLE,
-        question: "How do a thousand servers learn that one is dead, when silence may be slowness?",
-        chapter: crate::TITLE,
-        injected_fault: "Freezes s1 for ten seconds",
-        check: Some("Can a live server be declared dead, or a crash stay unknown?"),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "failure-detector",
+            title: lesson::TITLE,
+            question: "How do a thousand servers learn that one is dead, when silence may be slowness?",
+            chapter: crate::TITLE,
+            check: Some("Can a live server be declared dead, or a crash stay unknown?"),
+            picture: "Suspicion spreads by gossip, until the server refutes it.",
+            ..Card::NONE
+        },
+        params: FailureDetector::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "three servers with a period and a timeout of 1 s, without loss or jitter",
+                preset: None,
+                params: &[
+                    ("servers", 3),
+                    ("period", 1_000),
+                    ("timeout", 1_000),
+                    ("loss", 0),
+                    ("jitter", 0),
+                    ("fault", 0),
+                ],
+                budgets: &[],
+                measure: "servers",
+            }),
+            coverage: super::coverage::COVERAGE,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::steps(800),
+            formulas: FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PICTURE: &'static str = "Suspicion spreads by gossip, until the server refutes it.";
-    const PARAMS: &'static [Param] = FailureDetector::PARAMS;
-    const CHOICES: &[(&str, &[&str])] = &[
-        ("detector", &["heartbeats", "majority", "phi accrual", "gossip", "SWIM"]),
-        ("fault", &["none", "crash", "pauses", "partition", "crash at any time"]),
-        ("stops", &["never", "by a counter", "by a coin", "after log n messages"]),
-    ];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Gossip", &["by-hand", "rumour", "dies-out"]),
-        ("Heartbeats", &["heartbeats", "bad-link", "majority", "phi"]),
-        ("SWIM", &["slow", "helpers", "swim", "any-time"]),
-    ];
-    const ANSWERS: &'static [(&'static str, &'static str)] = &[
-        (
-            "false-verdict",
-            "The longest silence is the pause of 2 s plus one period of 1 s. The next heartbeat arrives just \
-             before the timeout of 3 s is over.",
-        ),
-        (
-            "cheap-gossip",
-            "Once most servers know, a sender soon meets one of them and stops. The rumour dies \
-             out before it reaches about a sixth of the servers.",
-        ),
-    ];
-    const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const SCENARIO: lab_kit::guide::Scenario = super::story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("freeze s1 for ten seconds", "Do the others declare it dead?");
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&["crash", "pause|resume"]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const FORMULAS: &'static [Formula] = FORMULAS;
-    const MEASURE: Length = Length::steps(800);
-    const SMALL: Option<Small> = Some(Small {
-        parts: "three servers with a period and a timeout of 1 s, without loss or jitter",
-        preset: None,
-        params: &[
-            ("servers", 3),
-            ("period", 1_000),
-            ("timeout", 1_000),
-            ("loss", 0),
-            ("jitter", 0),
-            ("fault", 0),
-        ],
-        budgets: &[],
-        measure: "servers",
-    });
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Ok(FailureDetector::read(params))
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        (state.truth != NodeStatus::Down).then_some(Action::Freeze)
     }
 
     fn concerns(&self, law: &str) -> bool {

@@ -1,18 +1,20 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
 use super::model::REJOINS;
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, FaultParam, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["servers"],
-    faults: &[
-        ("crashes", "crash"),
-        ("freezes", "freeze"),
-        ("pauses", "pause"),
-        ("network partitions", "partition"),
+    budgets: &[
+        BudgetName::fault("crashes", "crash"),
+        BudgetName::fault("freezes", "freeze"),
+        BudgetName::fault("pauses", "pause"),
+        BudgetName::fault("network partitions", "partition").with_key("cut"),
     ],
-    budget_keys: &[("network partitions", "cut")],
-    fault_params: &[("fault", ""), ("loss", "lost messages")],
+    fault_params: &[
+        FaultParam { param: "fault", budget: "" },
+        FaultParam { param: "loss", budget: "lost messages" },
+    ],
     mistakes: &[Mistake::new(
         "incarnations=off",
         "on",

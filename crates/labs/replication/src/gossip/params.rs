@@ -33,7 +33,8 @@ kernel::params! {
     pub struct FailureDetector {
         /// Heartbeats go to all servers, which judge alone, by majority or by phi accrual. With gossip,
         /// only s2 gets heartbeats. With SWIM, each server pings one other.
-        major detector: Detector = 0, Detector::RANGE, "Detector";
+        major detector: Detector = 0, Detector::RANGE, "Detector",
+            labels: &["heartbeats", "majority", "phi accrual", "gossip", "SWIM"];
         /// How many servers there are. More than six are drawn as dots.
         major servers: u16 = 5, Log(3, 1_000), "Servers";
         /// How long a server waits for a heartbeat, or in SWIM for a suspect to refute. Phi accrual
@@ -41,7 +42,8 @@ kernel::params! {
         major timeout: Span = 3_000, Log(200, 8_000), "Timeout", "ms";
         /// What happens to s1: a crash, repeated pauses of 2 s, or a partition from s2. In SWIM, “crash” comes
         /// just as a period begins, and “crash at any time” in a random round.
-        major fault: Fault = 0, Fault::RANGE, "Fault";
+        major fault: Fault = 0, Fault::RANGE, "Fault",
+            labels: &["none", "crash", "pauses", "partition", "crash at any time"];
         /// The share of messages that are lost. Above six servers, only this parameter loses messages.
         major loss: u32 = 0, Linear(0, 50), "Loss", "%";
         /// The time between heartbeats or pings. A period has eight rounds of gossip.
@@ -58,7 +60,8 @@ kernel::params! {
         minor incarnations: bool = 1, Switch, "Incarnation numbers";
         /// A counter stops a sender after k receivers in a row knew the rumour. A coin stops it with
         /// probability 1/k after each message. The last rule sends k × ⌈log₁₀(n + 1)⌉ messages among n servers.
-        minor stops: Stops = 0, Stops::RANGE, "Gossip stops";
+        minor stops: Stops = 0, Stops::RANGE, "Gossip stops",
+            labels: &["never", "by a counter", "by a coin", "after log n messages"];
         /// The k of “Gossip stops”. Consul stops after log n messages, with k = 4.
         minor persistence: u8 = 1, Linear(1, 10), "Persistence k";
         /// Phi accrual waits until a heartbeat this late has a probability of 10 to the minus phi.

@@ -6,10 +6,20 @@ use super::params::{Detector, FailureDetector, Fault};
 use super::rules::State;
 use kernel::{Machine, NodeStatus, Tone};
 use lab_kit::measure::numbers::{counted, stopwatch};
-use lab_kit::steps::{Outcome, Script, Steps, frame};
+use lab_kit::play::{Outcome, Play, Script, frame};
 
-pub(super) const STEPS: Steps =
-    Steps { script: Some("rumour"), is_idle: Some(is_idle), ..Steps::new(outcome, fault, "slow") };
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("rumour"),
+    param: "detector",
+    buttons: &["crash", "pause|resume"],
+    outcome,
+    is_idle: Some(is_idle),
+    fault,
+    question: "slow",
+    tested: super::story::TESTED,
+    ..Play::NONE
+};
 
 fn is_idle(machine: &dyn Machine) -> bool {
     frame::<FailureDetector>(machine).is_some_and(|it| {
@@ -20,6 +30,11 @@ fn is_idle(machine: &dyn Machine) -> bool {
 
 /// A false positive shows only if all servers have trusted s1 before.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<FailureDetector>(|_, state| {
+            (state.truth != NodeStatus::Down).then_some(Action::Freeze)
+        });
+    }
     script.settle()?;
     let is_stopped = script.frame::<FailureDetector>()?.state.truth != NodeStatus::Up;
     if is_stopped {

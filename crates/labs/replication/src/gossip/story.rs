@@ -2,13 +2,14 @@
 
 use super::model::{ACCURATE, CLEARED, KNOWN, SPREAD};
 use super::{FailureDetector, lesson};
-use lab_kit::guide::Evidence::{Marked, Seen};
 use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::Goal::{AtMost, Break, Keep, See};
 use lab_kit::guide::Look::{Figure, Law, Named, Stage};
 use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Marked, Seen};
+use lab_kit::play::Tested;
 use lab_kit::until;
 
 /// The silence grows at one speed in the first three stops, so that it can be compared.
@@ -116,30 +117,10 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "A majority must agree",
-        "An indirect probe",
-        "No incarnation numbers",
-        "A timeout that adapts",
-        "Gossip dies out",
-        "How soon SWIM notices",
-        "Round robin bounds the wait",
-        "How long gossip takes",
-    ],
-    &[
-        ("A false positive", &[]),
-        ("A tight timeout", &["The crash is noticed within 3 periods"]),
-        (
-            "Cheap gossip",
-            &["At most 2 % of the servers miss the rumour", "A server sends at most 5.5 messages"],
-        ),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "false-verdict",
+        title: "A false positive",
         ask: "Get s1 declared dead with one action. You may not crash or freeze it.",
         task: Task {
             from: "heartbeats",
@@ -148,16 +129,20 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 500,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "The timeout is 3 s. Does a pause of 2 s get s1 declared dead?",
             scene: "heartbeats&fault=pauses",
             yes: Break(ACCURATE),
+            why: "The longest silence is the pause of 2 s plus one period of 1 s. The next heartbeat arrives just \
+             before the timeout of 3 s is over.",
         }),
         hint: "Each server decides alone. Look at the link between s1 and s2.",
         why: "Server s2 cannot tell a partition from a crash. A majority or a helper could.",
     },
     Challenge {
         key: "tight-time-out",
+        title: "A tight timeout",
         ask: "Heartbeats are up to 1 s late. Choose a timeout that avoids false positives, and notices the crash \
               within 3 periods.",
         task: Task {
@@ -167,12 +152,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 300,
         },
+        goal_texts: &["The crash is noticed within 3 periods"],
         guess: None,
         hint: "How long is the silence between a quick heartbeat and a late one?",
         why: "The longest silence is one period plus the jitter: 2 s. A longer timeout only delays the verdict.",
     },
     Challenge {
         key: "cheap-gossip",
+        title: "Cheap gossip",
         ask: "Bring the rumour to at least 98 % of the servers, with at most 5.5 messages per server.",
         task: Task {
             from: "dies-out&stops=coin&persistence=2",
@@ -181,29 +168,43 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 100,
         },
+        goal_texts: &[
+            "At most 2 % of the servers miss the rumour",
+            "A server sends at most 5.5 messages",
+        ],
         guess: Some(Guess {
             ask: "Each sender stops at the first receiver that already knows. Do all servers learn of the crash?",
             scene: "dies-out",
             yes: See(KNOWN),
+            why: "Once most servers know, a sender soon meets one of them and stops. The rumour dies \
+             out before it reaches about a sixth of the servers.",
         }),
         hint: "Raise “Persistence k” step by step, and watch both figures.",
         why: "Each further message a server divides the uninformed by about 2.7. The last few servers cost the most.",
     },
 ];
 
-pub const SCENARIO: Scenario =
-    Scenario::new("servers fault loss jitter fault-after", &[Work::Seen(KNOWN)]);
+pub(super) const TESTED: &[Tested] = &[
+    Tested {
+        law: ACCURATE,
+        by: &[Seen(CLEARED), Marked("is paused"), Marked("is partitioned"), Marked("suspects")],
+    },
+    Tested { law: SPREAD, by: &[Seen(KNOWN)] },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "detector",
-    tested_by: &[
-        (
-            ACCURATE,
-            &[Seen(CLEARED), Marked("is paused"), Marked("is partitioned"), Marked("suspects")],
-        ),
-        (SPREAD, &[Seen(KNOWN)]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "A majority must agree",
+        "An indirect probe",
+        "No incarnation numbers",
+        "A timeout that adapts",
+        "Gossip dies out",
+        "How soon SWIM notices",
+        "Round robin bounds the wait",
+        "How long gossip takes",
     ],
+    scenario: Scenario::new("servers fault loss jitter fault-after", &[Work::Seen(KNOWN)]),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

@@ -2,7 +2,6 @@
 
 use super::lesson;
 use super::lesson::sources::PBS;
-use super::messages::Action;
 use super::model::{Repair, ReplicatedStore, State};
 use super::properties::{
     EQUAL, FRESH, HANDED, KEPT, MONOTONIC, READABLE, REPAIRED, SIBLINGS, WRITABLE,
@@ -10,34 +9,35 @@ use super::properties::{
 use super::published::{FORMULAS, GRIDS};
 use super::story::GUIDE;
 use super::version::Conflicts;
-use kernel::Param;
-use lab_kit::check::grid::Grid;
 use lab_kit::check::{Printed, Small, Trial};
-use lab_kit::guide::{Guide, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { ReplicatedStore::PARAMS;
+    ["Quorums"]
     "quorums", "Majority quorums", "seed=1",
         "Each write adds an item, shown as a letter, to a shopping cart and waits for two replicas. Each read asks two, so one of them has that item.";
-    "cart", "The cart", "r=3&w=1&repair=background&rounds=0&seed=1&cues=Swrite%201_2.im6Scrash%201_Swrite%202_.668Scrash%202_.4moSwrite%203_1.7psSrestart%201_Srestart%202_Sread%201_4.t73Smerge%201",
-        "One write adds item T at s2, and another adds M at s3. A read finds both carts, and the client merges them.";
-    "last-wins", "The last write wins", "r=3&w=1&conflicts=last-write-wins&repair=background&rounds=0&seed=1&cues=Swrite%201_2.im6Scrash%201_Swrite%202_.668Scrash%202_.4moSwrite%203_1.7psSrestart%201_Srestart%202",
-        "The same writes, with timestamps. The cart with M is later and replaces the other, so T is lost.";
-    "available", "Partition: both sides answer", "r=1&w=1&rounds=5&pause=50&seed=1&cues=Spartition%201",
-        "With R = W = 1, every request is answered. Reads miss what the other side wrote.";
-    "consistent", "Partition: one side refuses", "rounds=5&pause=50&seed=1&cues=Spartition%201",
-        "With R = W = 2, every read is fresh. The partitioned replica refuses all requests.";
-    "hints", "Hinted handoff", "sloppy=on&rounds=0&seed=1&cues=Swrite%201_3.s4pScrash%202_Scrash%203_Swrite%201_2.10saSrestart%202_3.3fm9Srestart%203",
-        "Two replicas are down. The fallback s4 stores the second copy, and hands it to s2 later.";
+    "put-get", "Put and get", "repair=none&by-hand=on&seed=1",
+        "Each replica keeps a copy of x. Put a value, then get it, and see which replicas take part.";
     "goes-back", "A non-monotonic read", "repair=background&rounds=0&seed=1&cues=Swrite%201_3.s4pSwrite%201_.668D_D_F2_Sread%201_3.p6jSread%202_.bkoF_.3uwF1",
         "A failed write stays on one replica. Without blocking read repair, one read returns it and the next does not.";
     "fast-writes", "Stale reads: fast writes", "r=1&w=1&repair=none&coordinator=client&write-latency=5&long-tail=on&seed=1",
         "Writes travel four times as fast as other messages. Bailis et al. found 94 % of reads fresh.";
     "slow-writes", "Stale reads: slow writes", "r=1&w=1&repair=none&coordinator=client&write-latency=200&long-tail=on&seed=1",
         "Writes take ten times as long as other messages. Bailis et al. found 41 % of reads fresh.";
-    "put-get", "Put and get", "repair=none&by-hand=on&seed=1",
-        "Each replica keeps a copy of x. Put a value, then get it, and see which replicas take part.";
+
+    ["Partitions and crashes"]
+    "available", "Partition: both sides answer", "r=1&w=1&rounds=5&pause=50&seed=1&cues=Spartition%201",
+        "With R = W = 1, every request is answered. Reads miss what the other side wrote.";
+    "consistent", "Partition: one side refuses", "rounds=5&pause=50&seed=1&cues=Spartition%201",
+        "With R = W = 2, every read is fresh. The partitioned replica refuses all requests.";
+    "hints", "Hinted handoff", "sloppy=on&rounds=0&seed=1&cues=Swrite%201_3.s4pScrash%202_Scrash%203_Swrite%201_2.10saSrestart%202_3.3fm9Srestart%203",
+        "Two replicas are down. The fallback s4 stores the second copy, and hands it to s2 later.";
+
+    ["Conflicts"]
+    "cart", "The cart", "r=3&w=1&repair=background&rounds=0&seed=1&cues=Swrite%201_2.im6Scrash%201_Swrite%202_.668Scrash%202_.4moSwrite%203_1.7psSrestart%201_Srestart%202_Sread%201_4.t73Smerge%201",
+        "One write adds item T at s2, and another adds M at s3. A read finds both carts, and the client merges them.";
+    "last-wins", "The last write wins", "r=3&w=1&conflicts=last-write-wins&repair=background&rounds=0&seed=1&cues=Swrite%201_2.im6Scrash%201_Swrite%202_.668Scrash%202_.4moSwrite%203_1.7psSrestart%201_Srestart%202",
+        "The same writes, with timestamps. The cart with M is later and replaces the other, so T is lost.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -80,67 +80,45 @@ const fn fresh_reads(scene: &'static str, seeds: u64, value: f64) -> Trial {
 }
 
 impl Lab for ReplicatedStore {
-    const CARD: Card = Card {
-        slug: "replicated-store",
-        title: lesson::TITLE,
-        question: "What does a read return when one replica has missed a write?",
-        chapter: crate::TITLE,
-        injected_fault: "Partitions one replica from the others, while the client uses both sides",
-        check: Some(
-            "In any order of messages, is every read fresh and every acknowledged write kept?",
-        ),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "replicated-store",
+            title: lesson::TITLE,
+            question: "What does a read return when one replica has missed a write?",
+            chapter: crate::TITLE,
+            check: Some(
+                "In any order of messages, is every read fresh and every acknowledged write kept?",
+            ),
+            picture: "Three replicas of a cart. The write quorum and the read quorum overlap.",
+            ..Card::NONE
+        },
+        params: ReplicatedStore::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::register::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "a few requests, each at any coordinator",
+                preset: None,
+                params: &[("rounds", 0)],
+                budgets: &[],
+                measure: "rounds",
+            }),
+            coverage: super::coverage::COVERAGE,
+            grids: GRIDS,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            families: &[&["read_time", "write_time"]],
+            formulas: FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PARAMS: &'static [Param] = ReplicatedStore::PARAMS;
-    const EDITED_PARAMS: usize = 1;
-    const CHOICES: &[(&str, &[&str])] = &[
-        ("conflicts", &["vector clocks", "last write wins"]),
-        ("repair", &["none", "read repair", "anti-entropy", "both"]),
-        (
-            "coordinator",
-            &["any replica", "on the minority side", "on the majority side", "the client"],
-        ),
-    ];
-    const ZEROS: &[(&str, &str)] = &[("rounds", "requests only by hand")];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Quorums", &["put-get", "quorums", "goes-back", "fast-writes", "slow-writes"]),
-        ("Partitions and crashes", &["available", "consistent", "hints"]),
-        ("Conflicts", &["cart", "last-wins"]),
-    ];
-    const ANSWERS: &'static [(&'static str, &'static str)] = &[
-        (
-            "fresh-reads",
-            "R + W is 3, which is not more than N. The two replicas that reply first can both lack the write.",
-        ),
-        (
-            "sloppy-read",
-            "A sloppy quorum counts the fallback s4, which is on the side of s1. Together they are the two servers that the write needs.",
-        ),
-    ];
-    const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const GRIDS: &'static [Grid] = GRIDS;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const SCENARIO: lab_kit::guide::Scenario = super::story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("partition one replica", "Which side still answers?");
-    const USAGE: Usage = super::register::STEPS.with(Usage::of(&["get"]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const FORMULAS: &'static [Formula] = FORMULAS;
-    const FAMILIES: &'static [&'static [&'static str]] = &[&["read_time", "write_time"]];
-    const PICTURE: &'static str =
-        "Three replicas of a cart. The write quorum and the read quorum overlap.";
-    const SMALL: Option<Small> = Some(Small {
-        parts: "a few requests, each at any coordinator",
-        preset: None,
-        params: &[("rounds", 0)],
-        budgets: &[],
-        measure: "rounds",
-    });
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         let store = ReplicatedStore::read(params);
@@ -151,10 +129,6 @@ impl Lab for ReplicatedStore {
             ));
         }
         Ok(store)
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        self.split(state)
     }
 
     fn concerns(&self, law: &str) -> bool {

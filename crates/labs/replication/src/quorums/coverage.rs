@@ -1,12 +1,16 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
 use super::properties::{EQUAL, FRESH, KEPT, MONOTONIC};
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, Mistake, PresetBudgets};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["n", "r", "w"],
-    workload: &[("writes", "write"), ("reads", "read")],
-    faults: &[("crashes", "crash"), ("partitions", "partition")],
+    budgets: &[
+        BudgetName::work("writes", "write"),
+        BudgetName::work("reads", "read"),
+        BudgetName::fault("crashes", "crash"),
+        BudgetName::fault("partitions", "partition"),
+    ],
     mistakes: &[
         Mistake::new(
             "conflicts=last-write-wins",
@@ -29,6 +33,6 @@ pub(super) const COVERAGE: Coverage = Coverage {
             .with_budgets("crashes=1")
             .breaks(EQUAL),
     ],
-    preset_budgets: &[("consistent", "partitions=1")],
+    preset_budgets: &[PresetBudgets { preset: "consistent", budgets: "partitions=1" }],
     ..Coverage::NONE
 };

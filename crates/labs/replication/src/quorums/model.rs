@@ -44,18 +44,21 @@ kernel::params! {
         /// A write is acknowledged once so many servers have it.
         major w: u8 = 2, Linear(1, 5), "write quorum W";
         /// Vector clocks keep both of two conflicting versions. Last write wins keeps only the later one.
-        major conflicts: Conflicts = 0, Conflicts::RANGE, "conflict resolution";
+        major conflicts: Conflicts = 0, Conflicts::RANGE, "conflict resolution",
+            labels: &["vector clocks", "last write wins"];
         /// When a replica gets the writes that it missed: before a read returns (blocking), in the background
         /// (anti-entropy), or both.
-        major repair: Repair = 3, Repair::RANGE, "repair";
+        major repair: Repair = 3, Repair::RANGE, "repair",
+            labels: &["none", "read repair", "anti-entropy", "both"];
         /// A fallback server counts in place of an unreachable replica. Hinted handoff returns the copy later.
         major sloppy: bool = 0, Switch, "sloppy quorum";
         /// How many servers hold a copy of the key.
         minor n: u8 = 3, Linear(2, 5), "replicas N";
         /// Which node sends a request to the replicas: any replica, one on a side of the partition, or the client.
-        minor coordinator: Coordinator = 0, Coordinator::RANGE, "coordinator";
+        minor coordinator: Coordinator = 0, Coordinator::RANGE, "coordinator",
+            labels: &["any replica", "on the minority side", "on the majority side", "the client"];
         /// So many times the client writes and then reads. At 0, only you send requests.
-        minor rounds: u8 = 20, Linear(0, 20), "rounds";
+        minor rounds: u8 = 20, Linear(0, 20), "rounds", zero: "requests only by hand";
         /// The time from a write’s acknowledgement to the read after it.
         minor pause: Span = 0, Linear(0, 1_000), "read after", "ms";
         /// The mean time that a write takes to reach a replica.
@@ -65,7 +68,7 @@ kernel::params! {
         /// Latencies are exponential: most are short, a few are long. Otherwise they stay near their mean.
         minor long_tail: bool = 0, Switch, "tail latency";
         /// Only you send requests, which put and get one number instead of a cart.
-        minor by_hand: bool = 0, Switch, "by hand";
+        hidden by_hand: bool = 0, Switch, "by hand";
     }
 }
 

@@ -2,12 +2,13 @@
 
 use super::lesson;
 use super::properties::{FRESH, KEPT, MONOTONIC, READABLE, SIBLINGS, WRITABLE};
-use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{Do, From, Hold, Judged, Lose, Main, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::Look::{Law, Named, Stage, Topic};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::Seen;
+use lab_kit::play::Tested;
 
 const GESTURE: Gesture = Gesture::press(
     Named("s3:"),
@@ -149,8 +150,83 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
+const CHALLENGES: &[Challenge] = &[
+    Challenge {
+        key: "fresh-reads",
+        title: "Fresh reads",
+        ask: "Most reads are stale here. Change one quorum so that all are fresh, and a write still takes under 150 ms.",
+        task: Task {
+            from: "slow-writes",
+            goals: &[Goal::Keep(FRESH), Goal::AtMost("write_time", 0.15)],
+            may: &["r=", "w="],
+            moves: 1,
+            steps: 300,
+        },
+        goal_texts: &["A write takes at most 0.15 s"],
+        guess: Some(Guess {
+            ask: "A write waits for one of three replicas. Are all reads fresh if they wait for two?",
+            scene: "slow-writes&r=2",
+            yes: Goal::Keep(FRESH),
+            why: "R + W is 3, which is not more than N. The two replicas that reply first can both lack the write.",
+        }),
+        hint: "R + W must exceed 3. Writes are the slow messages here.",
+        why: "A read of all three replicas includes the one that has the write. The price: one crash stops all reads.",
+    },
+    Challenge {
+        key: "lose-a-write",
+        title: "Lose a write",
+        ask: "The last write wins here. Make an acknowledged write vanish from all servers, in at most four moves.",
+        task: Task {
+            from: "last-wins&cues=",
+            goals: &[Goal::Break(KEPT)],
+            may: &["write", "partition", "heal"],
+            moves: 4,
+            steps: 60,
+        },
+        goal_texts: &[],
+        guess: None,
+        hint: "Write at a replica that has not received the write before. Then let the replicas sync.",
+        why: "The second write did not include the first. Its timestamp was later, so it replaced the first everywhere.",
+    },
+    Challenge {
+        key: "sloppy-read",
+        title: "A stale read despite a quorum",
+        ask: "R + W > N, but the quorum is sloppy and s1 is partitioned. Get a stale read with two requests.",
+        task: Task {
+            from: "hints&cues=Spartition%201",
+            goals: &[Goal::Break(FRESH)],
+            may: &["write", "read"],
+            moves: 2,
+            steps: 60,
+        },
+        goal_texts: &[],
+        guess: Some(Guess {
+            ask: "W is 2, and s1 reaches no other replica. Does s1 refuse a write?",
+            scene: "hints&cues=Spartition%201_Swrite%201",
+            yes: Goal::Break(WRITABLE),
+            why: "A sloppy quorum counts the fallback s4, which is on the side of s1. Together they are the two servers that the write needs.",
+        }),
+        hint: "Count the servers on each side, with the fallback s4.",
+        why: "One quorum was s1 and s4, the other s2 and s3. They share no server.",
+    },
+];
+
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: FRESH, by: &[Seen("A read returns a write")] },
+    Tested { law: MONOTONIC, by: &[Seen("A read returns a write")] },
+    Tested {
+        law: KEPT,
+        by: &[Seen("A read returns a write"), Seen("A replica lacks an acknowledged write")],
+    },
+    Tested { law: READABLE, by: &[Seen("A read returns a write")] },
+    Tested {
+        law: WRITABLE,
+        by: &[Seen("A read returns a write"), Seen("A replica lacks an acknowledged write")],
+    },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
         "Writes on both sides",
         "Consistent, but not available",
         "The last write wins",
@@ -160,84 +236,11 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "Read repair",
         "How often a read is fresh",
     ],
-    &[
-        ("Fresh reads", &["A write takes at most 0.15 s"]),
-        ("Lose a write", &[]),
-        ("A stale read despite a quorum", &[]),
-    ],
-);
-
-const CHALLENGES: &[Challenge] = &[
-    Challenge {
-        key: "fresh-reads",
-        ask: "Most reads are stale here. Change one quorum so that all are fresh, and a write still takes under 150 ms.",
-        task: Task {
-            from: "slow-writes",
-            goals: &[Goal::Keep(FRESH), Goal::AtMost("write_time", 0.15)],
-            may: &["r=", "w="],
-            moves: 1,
-            steps: 300,
-        },
-        guess: Some(Guess {
-            ask: "A write waits for one of three replicas. Are all reads fresh if they wait for two?",
-            scene: "slow-writes&r=2",
-            yes: Goal::Keep(FRESH),
-        }),
-        hint: "R + W must exceed 3. Writes are the slow messages here.",
-        why: "A read of all three replicas includes the one that has the write. The price: one crash stops all reads.",
-    },
-    Challenge {
-        key: "lose-a-write",
-        ask: "The last write wins here. Make an acknowledged write vanish from all servers, in at most four moves.",
-        task: Task {
-            from: "last-wins&cues=",
-            goals: &[Goal::Break(KEPT)],
-            may: &["write", "partition", "heal"],
-            moves: 4,
-            steps: 60,
-        },
-        guess: None,
-        hint: "Write at a replica that has not received the write before. Then let the replicas sync.",
-        why: "The second write did not include the first. Its timestamp was later, so it replaced the first everywhere.",
-    },
-    Challenge {
-        key: "sloppy-read",
-        ask: "R + W > N, but the quorum is sloppy and s1 is partitioned. Get a stale read with two requests.",
-        task: Task {
-            from: "hints&cues=Spartition%201",
-            goals: &[Goal::Break(FRESH)],
-            may: &["write", "read"],
-            moves: 2,
-            steps: 60,
-        },
-        guess: Some(Guess {
-            ask: "W is 2, and s1 reaches no other replica. Does s1 refuse a write?",
-            scene: "hints&cues=Spartition%201_Swrite%201",
-            yes: Goal::Break(WRITABLE),
-        }),
-        hint: "Count the servers on each side, with the fallback s4.",
-        why: "One quorum was s1 and s4, the other s2 and s3. They share no server.",
-    },
-];
-
-pub const SCENARIO: Scenario = Scenario::new(
-    "coordinator rounds pause write-latency latency long-tail",
-    &[Work::Count("answered")],
-);
-
-pub(super) const PLAY: Play = Play {
-    preset: "put-get",
-    param: "r",
-    tested_by: &[
-        (FRESH, &[Seen("A read returns a write")]),
-        (MONOTONIC, &[Seen("A read returns a write")]),
-        (KEPT, &[Seen("A read returns a write"), Seen("A replica lacks an acknowledged write")]),
-        (READABLE, &[Seen("A read returns a write")]),
-        (
-            WRITABLE,
-            &[Seen("A read returns a write"), Seen("A replica lacks an acknowledged write")],
-        ),
-    ],
+    scenario: Scenario::new(
+        "coordinator rounds pause write-latency latency long-tail",
+        &[Work::Count("answered")],
+    ),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

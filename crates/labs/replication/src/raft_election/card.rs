@@ -1,25 +1,36 @@
 //! Card, presets and trials.
 
-use super::by_hand::STEPS;
 use super::formulas::FORMULAS;
 use super::lesson;
 use super::lesson::sources::ONGARO;
-use super::messages::Action;
-use super::model::{Failover, Role, State};
+use super::model::{Failover, State};
 use super::properties::{DISCARDED, KEPT, ONE, SPLIT, SURVIVED, TWO};
 use super::story::GUIDE;
+use kernel::Span;
 use kernel::sweep::Length;
-use kernel::{Param, Span};
 use lab_kit::check::{Mean, Printed, Small, Trial};
-use lab_kit::guide::{Guide, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { Failover::PARAMS;
+    ["Raft at work"]
     "takeover", "Repeated failovers", "seed=1",
         "Each leader crashes after a few writes. The followers elect another, and no acknowledged write is lost.";
+    "by-hand", "Three servers, by hand", "lifetime=0&every=0&by-hand=on&seed=1",
+        "Three servers keep one log, and s1 leads. Press “Write”, and watch your entry reach the followers.";
     "steady", "A stable leader", "lifetime=0&seed=1",
         "Nothing fails by itself. Press a server to crash or disconnect it.";
+    "five", "Five servers", "servers=5&every=0&lifetime=180&seed=1",
+        "Elections only, to be measured. Ongaro’s formulas give 5.2 % split votes and 183 ms without a leader.";
+
+    ["Faults"]
+    "two-leaders", "Two leaders", "lifetime=0&seed=1&cues=4.yq0Sdisconnect%201_j.9n80Sreconnect%201",
+        "The leader is disconnected and still takes writes. It can acknowledge none, and later discards them.";
+    "split-votes", "Split votes", "jitter=0&seed=1",
+        "Without jitter, both followers time out together. Each votes for itself, term after term.";
+    "no-majority", "No majority is left", "lifetime=0&seed=1&cues=4.yq0Scrash%201_Scrash%202",
+        "Two of three servers crash. The last one gets no second vote, so every write fails.";
+
+    ["Mistakes"]
     "early-ack", "Acknowledged too early", "mistake=early-ack&lifetime=0&seed=1&cues=9.3opsScrash%201",
         "The leader acknowledges write B before it is replicated, and crashes. The next leader lacks B.";
     "blind-vote", "A lagging server wins", "mistake=blind-vote&lifetime=0&seed=1&cues=1.gz4D1_2.hqwScrash%201",
@@ -27,16 +38,6 @@ lab_kit::presets! { Failover::PARAMS;
     "old-copies", "A majority is not enough",
         "mistake=old-copies&lifetime=0&heartbeat=0&every=0&elections=3&cues=Swrite%201_.668D_D_4.4raoSwrite%202_.668D1_D1_F1_3.n5cD_2.n5cF",
         "Write A of term 1 reaches a majority in term 3. A server with a write of term 2 still wins, and replaces A.";
-    "two-leaders", "Two leaders", "lifetime=0&seed=1&cues=4.yq0Sdisconnect%201_j.9n80Sreconnect%201",
-        "The leader is disconnected and still takes writes. It can acknowledge none, and later discards them.";
-    "split-votes", "Split votes", "jitter=0&seed=1",
-        "Without jitter, both followers time out together. Each votes for itself, term after term.";
-    "no-majority", "No majority is left", "lifetime=0&seed=1&cues=4.yq0Scrash%201_Scrash%202",
-        "Two of three servers crash. The last one gets no second vote, so every write fails.";
-    "five", "Five servers", "servers=5&every=0&lifetime=180&seed=1",
-        "Elections only, to be measured. Ongaro’s formulas give 5.2 % split votes and 183 ms without a leader.";
-    "by-hand", "Three servers, by hand", "lifetime=0&every=0&by-hand=on&seed=1",
-        "Three servers keep one log, and s1 leads. Press “Write”, and watch your entry reach the followers.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -82,88 +83,53 @@ const fn split_votes(scene: &'static str, seeds: u64, value: f64) -> Trial {
 }
 
 impl Lab for Failover {
-    const CARD: Card = Card {
-        slug: "failover",
-        title: lesson::TITLE,
-        question: "Who takes over when the leader is gone, and is everything still there?",
-        chapter: crate::TITLE,
-        injected_fault: "Crashes the leader, or another server while there is no leader",
-        check: Some(
-            "In any order of messages and timeouts, does each new leader have every acknowledged write?",
-        ),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "failover",
+            title: lesson::TITLE,
+            question: "Who takes over when the leader is gone, and is everything still there?",
+            chapter: crate::TITLE,
+            check: Some(
+                "In any order of messages and timeouts, does each new leader have every acknowledged write?",
+            ),
+            picture: "Three logs in rows, coloured by term. A vote replaces the crashed leader.",
+            ..Card::NONE
+        },
+        params: Failover::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::by_hand::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "three servers and three elections, so at most four terms",
+                preset: None,
+                params: &[
+                    ("servers", 3),
+                    ("lifetime", 0),
+                    ("heartbeat", 0),
+                    ("every", 0),
+                    ("elections", 3),
+                ],
+                budgets: &[],
+                measure: "heartbeat",
+            }),
+            coverage: super::coverage::COVERAGE,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::after(Span::secs(1), Span::secs(30), 20_000),
+            formulas: FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PARAMS: &'static [Param] = Failover::PARAMS;
-    const EDITED_PARAMS: usize = 1;
-    const CHOICES: &[(&str, &[&str])] = &[(
-        "mistake",
-        &[
-            "none",
-            "acks before replicating",
-            "votes without comparing logs",
-            "counts an old term’s replicas",
-            "leads without a vote",
-        ],
-    )];
-    const ZEROS: &[(&str, &str)] = &[
-        ("lifetime", "no automatic crashes"),
-        ("heartbeat", "no heartbeats"),
-        ("every", "writes only by hand"),
-        ("elections", "elections without limit"),
-    ];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Raft at work", &["by-hand", "takeover", "steady", "five"]),
-        ("Faults", &["two-leaders", "split-votes", "no-majority"]),
-        ("Mistakes", &["early-ack", "blind-vote", "old-copies"]),
-    ];
-    const ANSWERS: &'static [(&'static str, &'static str)] = &[
-        (
-            "two-leaders",
-            "The old leader reaches no majority, so it acknowledges none of its writes. It later discards only writes that no client was promised.",
-        ),
-        (
-            "quick-failover",
-            "Without jitter, both followers still time out at the same instant. Each votes for itself, however \
-             long the timeout is.",
-        ),
-    ];
-    const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const SCENARIO: lab_kit::guide::Scenario = super::story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("crash the leader", "Which server wins the election?");
-    const USAGE: Usage = STEPS.with(Usage::of(&["revive |write "]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const FORMULAS: &'static [Formula] = FORMULAS;
-    const MEASURE: Length = Length::after(Span::secs(1), Span::secs(30), 20_000);
-    const PICTURE: &'static str =
-        "Three logs in rows, coloured by term. A vote replaces the crashed leader.";
-    const SMALL: Option<Small> = Some(Small {
-        parts: "three servers and three elections, so at most four terms",
-        preset: None,
-        params: &[
-            ("servers", 3),
-            ("lifetime", 0),
-            ("heartbeat", 0),
-            ("every", 0),
-            ("elections", 3),
-        ],
-        budgets: &[],
-        measure: "heartbeat",
-    });
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Ok(Failover::read(params))
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        let server = state.leader().or_else(|| state.which(|it| it.role != Role::Down).next())?;
-        Some(Action::Crash { server })
     }
 
     fn summary(&self, state: &State) -> String {

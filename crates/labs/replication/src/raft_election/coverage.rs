@@ -1,12 +1,15 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, FaultParam, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["servers"],
-    workload: &[("writes", "write")],
-    faults: &[("crashes", "crash"), ("partitions", "partition")],
-    fault_params: &[("lifetime", "crashes")],
+    budgets: &[
+        BudgetName::work("writes", "write"),
+        BudgetName::fault("crashes", "crash"),
+        BudgetName::fault("partitions", "partition"),
+    ],
+    fault_params: &[FaultParam { param: "lifetime", budget: "crashes" }],
     mistakes: &[
         Mistake::new(
             "mistake=early-ack",

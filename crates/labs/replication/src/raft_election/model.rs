@@ -34,20 +34,26 @@ kernel::params! {
         /// Each timeout is longer by a random time, up to this much.
         major jitter: Span = 150, Linear(0, 600), "jitter", "ms";
         /// Leaves out one rule: replicate before acknowledging, compare logs, count only this term’s writes, or vote.
-        major mistake: Mistake = 0, Mistake::RANGE, "mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "mistake",
+            labels: &["none", "acks before replicating", "votes without comparing logs",
+                "counts an old term’s replicas", "leads without a vote"];
         /// Each leader crashes soon after this time, and restarts once another leads. At 0, only you crash servers.
-        major lifetime: Span = 400, Linear(0, 5_000), "leaders crash after", "ms";
+        major lifetime: Span = 400, Linear(0, 5_000), "leaders crash after", "ms",
+            zero: "no automatic crashes";
         /// How long a message takes from one server to another.
         minor latency: Span = 15, Log(1, 200), "latency", "ms";
         /// An idle leader sends a heartbeat this often. At 0 it resends nothing, and messages without effect vanish.
-        minor heartbeat: Span = 75, Linear(0, 500), "heartbeat interval", "ms";
+        minor heartbeat: Span = 75, Linear(0, 500), "heartbeat interval", "ms",
+            zero: "no heartbeats";
         /// The time from one write to the next. At 0, only you write.
-        minor every: Span = 150, Linear(0, 1_000), "a write every", "ms";
+        minor every: Span = 150, Linear(0, 1_000), "a write every", "ms",
+            zero: "writes only by hand";
         /// After so many elections no server times out. This bounds the terms for model checking. At 0 there is no
         /// limit.
-        minor elections: u8 = 0, Linear(0, 9), "elections at most";
+        minor elections: u8 = 0, Linear(0, 9), "elections at most",
+            zero: "elections without limit";
         /// Only you write and crash servers, and the logs show your texts.
-        minor by_hand: bool = 0, Switch, "by hand";
+        hidden by_hand: bool = 0, Switch, "by hand";
     }
 }
 

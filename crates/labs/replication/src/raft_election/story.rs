@@ -2,12 +2,13 @@
 
 use super::lesson;
 use super::properties::{DEPOSED, DISCARDED, KEPT, ONE, SPLIT, SURVIVED, TWO};
-use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Do, From, Hold, Judged, Reaches, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::Look::{Figure, Law, Stage};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 
 const GESTURE: Gesture = Gesture::press(
     Look::Part(".leads"),
@@ -108,25 +109,10 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Two leaders at once",
-        "Split votes",
-        "Leaders without a vote",
-        "A write from an earlier term",
-        "How long a failover takes",
-        "Jitter against split votes",
-    ],
-    &[
-        ("Lose a write", &[]),
-        ("Two leaders", &[]),
-        ("A quick failover", &["A failover takes at most 0.2 s on average"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "lose-a-write",
+        title: "Lose a write",
         ask: "This leader acknowledges before it replicates. Crash one server so that an acknowledged write is lost.",
         task: Task {
             from: "steady&mistake=early-ack&latency=50",
@@ -135,12 +121,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 300,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Pause while a new write is on its way to the followers.",
         why: "Only the leader had the write. The followers elected one of themselves, and neither had seen it.",
     },
     Challenge {
         key: "two-leaders",
+        title: "Two leaders",
         ask: "This is correct Raft. Make two servers lead at once, and then make one discard a write.",
         task: Task {
             from: "steady",
@@ -149,16 +137,19 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 300,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Two servers lead at once, and both take writes. Is an acknowledged write lost?",
             scene: "two-leaders",
             yes: Goal::Break(KEPT),
+            why: "The old leader reaches no majority, so it acknowledges none of its writes. It later discards only writes that no client was promised.",
         }),
         hint: "A leader stops leading only when a message tells it of a higher term.",
         why: "The old leader took writes but reached no majority. It acknowledged none of them, so it may discard them.",
     },
     Challenge {
         key: "quick-failover",
+        title: "A quick failover",
         ask: "No candidate wins here. Change two parameters so that a failover takes at most 200 ms on average. No \
               running leader may be replaced.",
         task: Task {
@@ -168,23 +159,35 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 400,
         },
+        goal_texts: &["A failover takes at most 0.2 s on average"],
         guess: Some(Guess {
             ask: "The timeout is doubled, still without jitter. Does the first vote split again?",
             scene: "split-votes&timeout=300",
             yes: Goal::See(SPLIT),
+            why: "Without jitter, both followers still time out at the same instant. Each votes for itself, however \
+             long the timeout is.",
         }),
         hint: "Jitter should be several latencies long. A timeout need only outlast the 75 ms between heartbeats.",
         why: "Jitter lets one candidate ask before the other times out. A shorter timeout notices the crash sooner.",
     },
 ];
 
-pub const SCENARIO: Scenario =
-    Scenario::new("lifetime latency every elections", &[Work::Count("acknowledged")]);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: KEPT, by: &[Seen(SURVIVED)] },
+    Tested { law: ONE, by: &[Counted("elections", 1)] },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "timeout",
-    tested_by: &[(KEPT, &[Seen(SURVIVED)]), (ONE, &[Counted("elections", 1)])],
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Two leaders at once",
+        "Split votes",
+        "Leaders without a vote",
+        "A write from an earlier term",
+        "How long a failover takes",
+        "Jitter against split votes",
+    ],
+    scenario: Scenario::new("lifetime latency every elections", &[Work::Count("acknowledged")]),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

@@ -1,31 +1,33 @@
 //! Card, presets and trials.
 
-use super::messages::Action;
 use super::model::RaftLog;
-use super::play::STEPS;
 use super::properties::{FINAL, FORMULAS, INHERITED, KEPT, MATCHING, REJECTED, REPLACED};
 use super::state::State;
 use super::{lesson, questions, story};
+use kernel::Span;
 use kernel::sweep::Length;
-use kernel::{Param, Span};
-use lab_kit::check::{Coverage, Mistake, Small, Trial};
-use lab_kit::guide::{Guide, Play, Practice, Scenario, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::question::Questions;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
+use lab_kit::check::{BudgetName, Coverage, FaultParam, Mistake, Small, Trial};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { RaftLog::PARAMS;
+    ["Repairs"]
     "crashes", "Leaders crash during writes", "every=250&crash-after=3&seed=1",
         "Each leader crashes with a write that only it has. After its restart, the next leader repairs its log.";
+
+    ["Raft at work"]
     "by-hand", "Three servers, by hand", "seed=1",
         "Three servers keep one log, and s1 leads. Press “Write”, and watch your entry until all have applied it.";
     "slow-follower", "A slow follower", "slow=100&every=150&seed=1",
         "Server s3 is slow. The leader commits with s2 alone, and sends s3 several entries at once.";
+
+    ["Repairs"]
     "repair", "A log is repaired",
         "seed=1&cues=Sset%20x%20%3D%207_a.290oSset%20y%20%3D%201_A1_A4_6.290oSset%20z%20%3D%204_5.290oA3_A_A7",
         "Server s1 returns with an entry that no other server has. It rejects two appends, and then replaces that entry.";
     "figure-7", "Figure 7: six different logs", "servers=7&batch=8&logs=figure-7&seed=1",
         "The logs of the Raft paper’s Figure 7. Server s1 wins term 8, and steps back until each follower accepts.";
+
+    ["Mistakes"]
     "no-check", "No consistency check",
         "mistake=no-check&seed=1&cues=Sset%20x%20%3D%207_a.290oSset%20y%20%3D%201_A1_A4_6.290oSset%20z%20%3D%204_5.290oA3_A_A7",
         "Server s1 accepts entries without comparing the preceding one. It applies a write that was never committed.";
@@ -64,9 +66,14 @@ const TRIALS: &[Trial] = &[
 
 const COVERAGE: Coverage = Coverage {
     size: &["servers"],
-    workload: &[("writes", "write"), ("elections", "election"), ("heartbeats", "heartbeat")],
-    faults: &[("crashes", "crash"), ("partitions", "partition")],
-    fault_params: &[("crash-after", "crashes")],
+    budgets: &[
+        BudgetName::work("writes", "write"),
+        BudgetName::work("elections", "election"),
+        BudgetName::work("heartbeats", "heartbeat"),
+        BudgetName::fault("crashes", "crash"),
+        BudgetName::fault("partitions", "partition"),
+    ],
+    fault_params: &[FaultParam { param: "crash-after", budget: "crashes" }],
     mistakes: &[
         Mistake::new(
             "mistake=no-check",
@@ -90,71 +97,52 @@ const COVERAGE: Coverage = Coverage {
 };
 
 impl Lab for RaftLog {
-    const CARD: Card = Card {
-        slug: "raft-log",
-        title: lesson::TITLE,
-        question: "How do all servers get the same log, although leaders crash in the middle of a write?",
-        chapter: crate::TITLE,
-        injected_fault: "Crashes the leader, or another server while there is no leader",
-        check: Some(
-            "In any order of messages and elections, do the logs match, and do committed entries stay?",
-        ),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "raft-log",
+            title: lesson::TITLE,
+            question: "How do all servers get the same log, although leaders crash in the middle of a write?",
+            chapter: crate::TITLE,
+            check: Some(
+                "In any order of messages and elections, do the logs match, and do committed entries stay?",
+            ),
+            picture: "Three logs in rows, coloured by term. The leader steps back to the last entry that matches.",
+            ..Card::NONE
+        },
+        params: RaftLog::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: story::GUIDE,
+        practice: story::PRACTICE,
+        questions: questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "three servers that start with empty logs, and one entry per append",
+                preset: None,
+                params: &[
+                    ("servers", 3),
+                    ("batch", 1),
+                    ("slow", 0),
+                    ("every", 0),
+                    ("crash-after", 0),
+                    ("timers", 0),
+                    ("logs", 0),
+                ],
+                budgets: &[],
+                measure: "timers",
+            }),
+            coverage: COVERAGE,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::after(Span::secs(1), Span::secs(11), 20_000),
+            formulas: FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PARAMS: &'static [Param] = RaftLog::PARAMS;
-    const CHOICES: &[(&str, &[&str])] = &[
-        (
-            "mistake",
-            &[
-                "none",
-                "no check of preceding entry",
-                "every append truncates",
-                "counts an old term’s copies",
-            ],
-        ),
-        ("logs", &["empty", "Figure 7 (7 servers)", "Figure 8 (5 servers)"]),
-    ];
-    const ZEROS: &[(&str, &str)] = &[
-        ("slow", "no slow server"),
-        ("every", "writes only by hand"),
-        ("crash-after", "no automatic crashes"),
-    ];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Raft at work", &["by-hand", "slow-follower"]),
-        ("Repairs", &["crashes", "repair", "figure-7"]),
-        ("Mistakes", &["no-check", "late-duplicate", "figure-8"]),
-    ];
-    const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: Questions = questions::QUESTIONS;
-    const COVERAGE: Coverage = COVERAGE;
-    const GUIDE: Guide = story::GUIDE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = story::ANSWERS;
-    const PRACTICE: Practice = story::PRACTICE;
-    const SCENARIO: Scenario = story::SCENARIO;
-    const PLAY: Play = story::PLAY;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("crash the leader", "Which entries does the next leader keep?");
-    const USAGE: Usage = STEPS.with(Usage::of(&["restart |reconnect "]));
-    const TRIALS: &'static [Trial] = TRIALS;
-    const FORMULAS: &'static [Formula] = FORMULAS;
-    const MEASURE: Length = Length::after(Span::secs(1), Span::secs(11), 20_000);
-    const PICTURE: &'static str = "Three logs in rows, coloured by term. The leader steps back to the last entry that matches.";
-    const SMALL: Option<Small> = Some(Small {
-        parts: "three servers that start with empty logs, and one entry per append",
-        preset: None,
-        params: &[
-            ("servers", 3),
-            ("batch", 1),
-            ("slow", 0),
-            ("every", 0),
-            ("crash-after", 0),
-            ("timers", 0),
-            ("logs", 0),
-        ],
-        budgets: &[],
-        measure: "timers",
-    });
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         let model = RaftLog::read(params);
@@ -164,11 +152,6 @@ impl Lab for RaftLog {
             )),
             _ => Ok(model),
         }
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        let any = || state.which(|server| !server.is_down()).members().next();
-        Some(Action::Crash { server: state.leader().or_else(any)? })
     }
 
     fn summary(&self, state: &State) -> String {

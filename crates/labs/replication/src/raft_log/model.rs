@@ -1,8 +1,9 @@
 //! The parameters, and what the kernel asks of the model.
 
 use super::log::Command;
-use super::messages::{Action, CLIENT, Event, Fact};
-use super::messages::{CRASHES, ELECTIONS, HEARTBEATS, PARTITIONS, WRITES};
+use super::messages::{
+    Action, CLIENT, CRASHES, ELECTIONS, Event, Fact, HEARTBEATS, PARTITIONS, WRITES,
+};
 use super::state::{Group, Server, State};
 use super::step::Step;
 use super::{properties, start_states};
@@ -42,19 +43,25 @@ kernel::params! {
         major servers: u8 = 3, Linear(2, 7), "servers";
         /// Leaves out one rule: check the preceding entry, delete only on a conflict, or count only this term’s
         /// entries.
-        major mistake: Mistake = 0, Mistake::RANGE, "mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "mistake",
+            labels: &["none", "no check of preceding entry", "every append truncates",
+                "counts an old term’s copies"];
         /// One append carries at most so many entries. The leader sends more after the reply, or after 75 ms.
         major batch: u32 = 4, Linear(1, 8), "entries per append";
         /// A message takes 15 ms. To and from the last server, it takes so much longer.
-        major slow: Span = 0, Linear(0, 100), "delay of the last server", "ms";
+        major slow: Span = 0, Linear(0, 100), "delay of the last server", "ms",
+            zero: "no slow server";
         /// The mean time between two writes, which come at random. At 0, only you write.
-        minor every: Span = 0, Linear(0, 1_000), "a write every", "ms";
+        minor every: Span = 0, Linear(0, 1_000), "a write every", "ms",
+            zero: "writes only by hand";
         /// After so many automatic writes, the leader crashes before it can send the last one. It restarts later.
-        minor crash_after: u32 = 0, Linear(0, 20), "writes between crashes";
+        minor crash_after: u32 = 0, Linear(0, 20), "writes between crashes",
+            zero: "no automatic crashes";
         /// Heartbeats, resends and elections come by themselves. Without timers, you or the model checker start them.
         minor timers: bool = 1, Switch, "timers";
         /// The servers start with empty logs, or with the logs of a figure in the Raft paper.
-        minor logs: Logs = 0, Logs::RANGE, "logs at the start";
+        minor logs: Logs = 0, Logs::RANGE, "logs at the start",
+            labels: &["empty", "Figure 7 (7 servers)", "Figure 8 (5 servers)"];
     }
 }
 

@@ -5,7 +5,7 @@ use super::messages::Fact;
 use super::model::RaftLog;
 use super::state::{Server, State};
 use kernel::{Frame, Machine, Tone};
-use lab_kit::steps::{Outcome, facts, frame};
+use lab_kit::play::{Outcome, facts, frame};
 
 /// The label of the entry that the page marks as the user's.
 pub(super) const YOURS: &str = "Your latest write in the leader’s log";

@@ -4,14 +4,27 @@ use super::log::{Command, WRITE_MAX};
 use super::messages::Action;
 use super::model::RaftLog;
 use super::outcome;
-use lab_kit::steps::{Field, Script, Steps};
+use super::state::State;
+use lab_kit::play::{Field, Play, Script, Typed};
 
 const EXAMPLE: &str = "x = 7";
 
-pub(super) const STEPS: Steps = Steps {
-    fields: &[Field { label: "Your write", example: EXAMPLE, buttons: &[("Write", write)] }],
+pub const PLAY: Play = Play {
+    preset: "by-hand",
     script: Some("crashes"),
-    ..Steps::new(outcome::outcome, fault, "lost")
+    param: "mistake",
+    buttons: &["restart |reconnect "],
+    fields: &[Field {
+        label: "Your write",
+        example: EXAMPLE,
+        typed: Typed::Text,
+        buttons: &[("Write", write)],
+    }],
+    outcome: outcome::outcome,
+    fault,
+    question: "lost",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 fn write(text: &str) -> Result<String, String> {
@@ -23,6 +36,9 @@ fn write(text: &str) -> Result<String, String> {
 
 /// The crash comes after one write and during another, so that the two can be compared.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let state = script.frame::<RaftLog>()?.state;
     if state.writes == 0 {
@@ -35,4 +51,9 @@ fn fault(script: &mut Script) -> Option<String> {
     script.act(&Action::Write { server }.text())?;
     script.act(&Action::Crash { server }.text())?;
     Some(format!("Crash s{server} while it writes {command}"))
+}
+
+fn plain_fault(_: &RaftLog, state: &State) -> Option<Action> {
+    let any = || state.which(|server| !server.is_down()).members().next();
+    Some(Action::Crash { server: state.leader().or_else(any)? })
 }

@@ -2,13 +2,13 @@
 
 use super::lesson;
 use super::properties::{FINAL, INHERITED, KEPT, MATCHING, REJECTED, REPLACED};
-use lab_kit::guide::Evidence::{Marked, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Touch};
 use lab_kit::guide::Look::{Law, Stage};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Practice, Safeguard, Scenario, Stop, Task,
-    Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Marked, Seen};
+use lab_kit::play::Tested;
 
 const GESTURE: Gesture = Gesture::press(
     Look::Part(".leads"),
@@ -99,24 +99,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: Practice = Practice::new(
-    &[
-        "Repair six different logs",
-        "A late duplicate",
-        "A majority is not always enough",
-        "Raft’s commit rule",
-        "A slow follower",
-    ],
-    &[
-        ("Keep up with the clients", &["A write takes at most 0.06 s on average"]),
-        ("Replace an entry", &[]),
-        ("Two different histories", &[]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "keep-up",
+        title: "Keep up with the clients",
         ask: "Clients send 100 writes a second, and the followers fall further and further behind. Change one \
               parameter so that a write takes at most 60 ms.",
         task: Task {
@@ -126,12 +112,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 400,
         },
+        goal_texts: &["A write takes at most 0.06 s on average"],
         guess: None,
         hint: "A round trip takes 30 ms. How many writes arrive in that time?",
         why: "Three writes arrive in an average round trip, and often more. A larger batch carries them all at once.",
     },
     Challenge {
         key: "replace",
+        title: "Replace an entry",
         ask: "This is correct Raft. With one write, one crash and one restart, make s1 replace an entry of its log.",
         task: Task {
             from: "by-hand",
@@ -140,16 +128,20 @@ const CHALLENGES: &[Challenge] = &[
             moves: 3,
             steps: 200,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Three of five servers have stored an entry. In correct Raft, can a later leader still replace it?",
             scene: "figure-8&mistake=none",
             yes: Goal::See(REPLACED),
+            why: "If the entry is of an earlier term, a server without it can still win an election. So a leader does not \
+     commit such an entry by counting copies. This is Figure 8 of the Raft paper.",
         }),
         hint: "Pause while the append is on its way. Restart s1 only when another server leads.",
         why: "Only s1 had the entry. The new leader put its no-op at the same index, and the leader’s log wins.",
     },
     Challenge {
         key: "two-histories",
+        title: "Two different histories",
         ask: "These followers do not compare the preceding entry. Server s1 has crashed with y = 1. Make two logs \
               share an entry, but differ before it.",
         task: Task {
@@ -159,6 +151,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 200,
         },
+        goal_texts: &[],
         guess: None,
         hint: "A new leader starts each next index behind its own last entry. So s1 should miss one whole term.",
         why: "The third leader sent only its own no-op. Server s1 put it behind y = 1, where the leader has another \
@@ -166,23 +159,22 @@ const CHALLENGES: &[Challenge] = &[
     },
 ];
 
-pub(super) const ANSWERS: &[(&str, &str)] = &[(
-    "replace",
-    "If the entry is of an earlier term, a server without it can still win an election. So a leader does not \
-     commit such an entry by counting copies. This is Figure 8 of the Raft paper.",
-)];
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: MATCHING, by: &[Seen(REJECTED), Seen(REPLACED)] },
+    Tested { law: KEPT, by: &[Marked("became the leader")] },
+    Tested { law: FINAL, by: &[Seen(REPLACED), Seen(INHERITED)] },
+];
 
-pub(super) const SCENARIO: Scenario =
-    Scenario::new("slow every crash-after timers logs", &[Work::Count("acknowledged")]);
-
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "mistake",
-    tested_by: &[
-        (MATCHING, &[Seen(REJECTED), Seen(REPLACED)]),
-        (KEPT, &[Marked("became the leader")]),
-        (FINAL, &[Seen(REPLACED), Seen(INHERITED)]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Repair six different logs",
+        "A late duplicate",
+        "A majority is not always enough",
+        "Raft’s commit rule",
+        "A slow follower",
     ],
+    scenario: Scenario::new("slow every crash-after timers logs", &[Work::Count("acknowledged")]),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

@@ -1,16 +1,12 @@
 //! Card, presets and trials.
 
 use super::lesson;
-use super::messages::Action;
 use super::model::{Coordination, State};
 use super::properties::{AGREED, FENCED, FORMULAS, LED, LISTED, NEXT, NO_HERD, REJECTED};
 use super::story::GUIDE;
-use kernel::Param;
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
-use lab_kit::guide::{Guide, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { Coordination::PARAMS;
     "line", "Next in line", "crash-after=10&back-after=4&durable=on&seed=1",
@@ -63,56 +59,43 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for Coordination {
-    const CARD: Card = Card {
-        slug: "coordination",
-        title: lesson::TITLE,
-        question: "How do servers agree on who is a member and who leads, through one small tree of names?",
-        chapter: crate::TITLE,
-        injected_fault: "Pauses the controller",
-        check: Some(
-            "After any crash, pause or lost response, do all brokers end up following one controller?",
-        ),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "coordination",
+            title: lesson::TITLE,
+            question: "How do servers agree on who is a member and who leads, through one small tree of names?",
+            chapter: crate::TITLE,
+            check: Some(
+                "After any crash, pause or lost response, do all brokers end up following one controller?",
+            ),
+            picture: "Numbered znodes stand in a line, each kept by its broker’s session. The first leads.",
+            ..Card::NONE
+        },
+        params: Coordination::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::joining::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "three brokers and one log partition",
+                preset: None,
+                params: &[("brokers", 3), ("partitions", 1), ("crash-after", 0), ("back-after", 0)],
+                budgets: &[],
+                measure: "brokers",
+            }),
+            coverage: super::coverage::COVERAGE,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec { formulas: FORMULAS, ..MeasureSpec::NONE },
+        ..Spec::NONE
     };
-    const PARAMS: &'static [Param] = Coordination::PARAMS;
-    const EDITED_PARAMS: usize = 1;
-    const CHOICES: &[(&str, &[&str])] = &[("watch", &["the one just ahead", "the first in line"])];
-    const ZEROS: &[(&str, &str)] =
-        &[("crash-after", "no automatic crashes"), ("back-after", "no automatic restart")];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
-        "old-controller",
-        "A shorter timeout only replaces the controller sooner. The paused broker still resumes and sends its \
-         commands, and no broker checks their epoch.",
-    )];
-    const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const SCENARIO: lab_kit::guide::Scenario = super::story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("pause the controller", "Which broker takes over?");
-    const USAGE: Usage = super::joining::STEPS.with(Usage::of(&["join"]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const FORMULAS: &'static [Formula] = FORMULAS;
-    const PICTURE: &'static str =
-        "Numbered znodes stand in a line, each kept by its broker’s session. The first leads.";
-    const SMALL: Option<Small> = Some(Small {
-        parts: "three brokers and one log partition",
-        preset: None,
-        params: &[("brokers", 3), ("partitions", 1), ("crash-after", 0), ("back-after", 0)],
-        budgets: &[],
-        measure: "brokers",
-    });
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Ok(Coordination::read(params))
-    }
-
-    fn injected_fault(&self, _: &State) -> Option<Action> {
-        Some(Action::Stall)
     }
 
     fn concerns(&self, law: &str) -> bool {

@@ -1,11 +1,11 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, FaultParam, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["brokers", "partitions"],
-    faults: &[("faults", "crash, pause or lost response")],
-    fault_params: &[("crash-after", "faults")],
+    budgets: &[BudgetName::fault("faults", "crash, pause or lost response")],
+    fault_params: &[FaultParam { param: "crash-after", budget: "faults" }],
     mistakes: &[
         Mistake::new("epochs=off", "on", "Brokers obey an old controller."),
         Mistake::new(

@@ -33,7 +33,8 @@ kernel::params! {
         /// After so long without a heartbeat, ZooKeeper ends a broker's session.
         major timeout: u64 = 6, Linear(1, 30), "Session timeout", "s";
         /// A waiting broker watches the znode just ahead of its own, or the first znode of the line.
-        major watch: Watch = 0, Watch::RANGE, "Watched znode";
+        major watch: Watch = 0, Watch::RANGE, "Watched znode",
+            labels: &["the one just ahead", "the first in line"];
         /// If on, a broker rejects commands from an older controller than the newest that it knows.
         major epochs: bool = 1, Switch, "Check epochs";
         /// Into how many parts the log is divided. The controller chooses a leader for each.
@@ -45,13 +46,15 @@ kernel::params! {
         /// How long a paused broker does nothing.
         minor pause: u64 = 12, Linear(1, 60), "Pause", "s";
         /// Each controller crashes after it has led for so long. At 0 none crashes by itself.
-        minor crash_after: u64 = 0, Linear(0, 60), "Controller crashes after", "s";
+        minor crash_after: u64 = 0, Linear(0, 60), "Controller crashes after", "s",
+            zero: "no automatic crashes";
         /// A crashed broker restarts so long after its session has ended. At 0 it stays down.
-        minor back_after: u64 = 0, Linear(0, 60), "Restart after", "s";
+        minor back_after: u64 = 0, Linear(0, 60), "Restart after", "s",
+            zero: "no automatic restart";
         /// If on, a broker keeps the newest epoch that it knows on disk. If off, a crash erases that epoch.
         minor durable: bool = 0, Switch, "Epoch on disk";
         /// The cluster starts empty, and a broker joins only when you add it.
-        minor by_hand: bool = 0, Switch, "by hand";
+        hidden by_hand: bool = 0, Switch, "by hand";
     }
 }
 

@@ -2,12 +2,13 @@
 
 use super::lesson;
 use super::properties::{FENCED, LED, LISTED, NEXT, NO_HERD, REJECTED, TWO};
-use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::Look::{Figure, Law, Named, Stage, Topic};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::Seen;
+use lab_kit::play::Tested;
 
 const GESTURE: Gesture = Gesture::press(
     Named("Broker 1"),
@@ -98,30 +99,12 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "The herd effect",
-        "Persistent znodes",
-        "A lost response",
-        "Another broker crashes",
-        "A forgotten epoch",
-        "A line of browser tabs",
-    ],
-    &[
-        ("Block the line", &[]),
-        ("Fence the old controller", &[]),
-        (
-            "Quick and quiet",
-            &["A new controller takes at most 3 s on average", "There are at most 5 wake-ups"],
-        ),
-    ],
-);
-
 // Links to solutions hold every parameter, so each challenge keeps `durable` at its default. No broker restarts in
 // them.
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "block-the-line",
+        title: "Block the line",
         ask: "Here a znode does not say which broker created it. With one fault, leave the running brokers without \
               a controller for ever.",
         task: Task {
@@ -131,6 +114,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 100,
         },
+        goal_texts: &[],
         guess: None,
         hint: "A crash removes a broker's znode. Which fault at the very start leaves a znode that no broker knows \
                as its own?",
@@ -139,6 +123,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "old-controller",
+        title: "Fence the old controller",
         ask: "The controller pauses. Change one parameter so that it is still replaced, but no broker obeys it \
               afterwards.",
         task: Task {
@@ -148,16 +133,20 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 100,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Does a session timeout of one second keep brokers from obeying the old controller?",
             scene: "paused&timeout=1",
             yes: Goal::Keep(FENCED),
+            why: "A shorter timeout only replaces the controller sooner. The paused broker still resumes and sends its \
+         commands, and no broker checks their epoch.",
         }),
         hint: "The old controller cannot know that it was replaced. The receivers of its commands can.",
         why: "Every command carries its epoch. A broker that has seen epoch 2 rejects epoch 1, however long the pause was.",
     },
     Challenge {
         key: "quick-and-quiet",
+        title: "Quick and quiet",
         ask: "Six controllers crash in turn. Replace each within 3 seconds on average, with at most 5 wake-ups in all.",
         task: Task {
             from: "herd&durable=off",
@@ -166,6 +155,10 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 100,
         },
+        goal_texts: &[
+            "A new controller takes at most 3 s on average",
+            "There are at most 5 wake-ups",
+        ],
         guess: None,
         hint: "One parameter decides when a crash is noticed. Another decides who is notified.",
         why: "A short session ends soon after a crash, and only the next broker wakes. The price: a short pause ends a session too.",
@@ -181,13 +174,22 @@ const fn shield(under: &'static str, say: &'static str) -> Safeguard {
     Safeguard { under, say, offer: "Try a long pause without epochs", without: OBEYED }
 }
 
-pub const SCENARIO: Scenario =
-    Scenario::new("brokers partitions pause crash-after back-after", &[Work::Seen(NEXT)]);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: FENCED, by: &[Seen(NEXT), Seen(TWO), Seen(REJECTED)] },
+    Tested { law: NO_HERD, by: &[Seen(NEXT)] },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "join",
-    param: "watch",
-    tested_by: &[(FENCED, &[Seen(NEXT), Seen(TWO), Seen(REJECTED)]), (NO_HERD, &[Seen(NEXT)])],
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "The herd effect",
+        "Persistent znodes",
+        "A lost response",
+        "Another broker crashes",
+        "A forgotten epoch",
+        "A line of browser tabs",
+    ],
+    scenario: Scenario::new("brokers partitions pause crash-after back-after", &[Work::Seen(NEXT)]),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

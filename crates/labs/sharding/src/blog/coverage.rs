@@ -1,17 +1,17 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, Mistake, PresetBudgets};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["shards", "users"],
-    workload: &[
-        ("posts written", "post written"),
-        ("deletions of posts", "deletion of a post"),
-        ("pages read", "page read"),
-        ("changes of shards", "change of shards"),
-        ("ticks of the clocks", "tick of the clocks"),
+    budgets: &[
+        BudgetName::work("posts written", "post written"),
+        BudgetName::work("deletions of posts", "deletion of a post"),
+        BudgetName::work("pages read", "page read"),
+        BudgetName::work("changes of shards", "change of shards"),
+        BudgetName::work("ticks of the clocks", "tick of the clocks"),
+        BudgetName::fault("crashes of shards", "crash of a shard"),
     ],
-    faults: &[("crashes of shards", "crash of a shard")],
     mistakes: &[
         Mistake::new("keys=auto-increment", "snowflake", "Each shard counts its ids from 1."),
         Mistake::new(
@@ -29,6 +29,6 @@ pub(super) const COVERAGE: Coverage = Coverage {
         Mistake::new("floor=off", "on", "A user’s last id does not move to the new shard.")
             .needs("skew=6"),
     ],
-    preset_budgets: &[("collision", "posts=2")],
+    preset_budgets: &[PresetBudgets { preset: "collision", budgets: "posts=2" }],
     ..Coverage::NONE
 };

@@ -67,8 +67,9 @@ mod tests {
 
     /// The state in which every post of a file stands, on the shard of its author.
     fn stored(content: Content) -> (Blog, State) {
-        let mut params: Vec<i64> = Blog::PARAMS.iter().map(|param| param.default).collect();
-        let kept = Blog::PARAMS.iter().position(|param| param.key == "kept").expect("there is one");
+        let mut params: Vec<i64> = Blog::SPEC.params.iter().map(|param| param.default).collect();
+        let kept =
+            Blog::SPEC.params.iter().position(|param| param.key == "kept").expect("there is one");
         params[kept] = 24;
         let posts = content.posts.len() as u16;
         let blog = Blog::of(&params, Some(Rc::new(content))).expect("these parameters go together");

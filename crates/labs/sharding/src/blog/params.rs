@@ -19,13 +19,15 @@ kernel::params! {
     struct Values {
         /// How a shard makes ids. A Snowflake id has the time, the shard’s number and a sequence. Auto-increment
         /// counts 1, 2, 3. A stride is a step as large as the number of shards.
-        major keys: u32 = 0, Range::Choice(&["snowflake", "auto-increment", "stride"]), "id scheme";
+        major keys: u32 = 0, Range::Choice(&["snowflake", "auto-increment", "stride"]), "id scheme",
+            labels: &["Snowflake ids", "auto-increment", "count with a stride"];
         /// How the next page is requested: by the id of the last row (cursor), or by the number of
         /// rows to skip (offset).
-        major paging: Paging = 0, Paging::RANGE, "pagination";
+        major paging: Paging = 0, Paging::RANGE, "pagination", labels: &["by cursor", "by offset"];
         /// Whether a user’s posts are copied before the directory is switched to the new shard, or
         /// after it.
-        major moving: Moving = 0, Moving::RANGE, "resharding";
+        major moving: Moving = 0, Moving::RANGE, "resharding",
+            labels: &["copy, then switch", "switch, then copy"];
         /// How many shards there are at the start.
         major shards: u8 = 3, Range::Linear(1, 6), "shards";
         /// By how many ticks the clocks of shards 1, 3, 5 and 7 are ahead of the others.
@@ -52,14 +54,16 @@ kernel::params! {
         /// How often the simulated users begin to read, on average.
         minor reads: u32 = 6, Range::Linear(0, 100), "reads", "in 10 s";
         /// After how many seconds a shard joins by itself; 0 for never.
-        minor joins_after: u64 = 0, Range::Linear(0, 60), "a shard joins after", "s";
+        minor joins_after: u64 = 0, Range::Linear(0, 60), "a shard joins after", "s",
+            zero: "no shard joins by itself";
         /// The shortest time that a message takes.
         minor delay: Span = 300, Range::Linear(10, 2_000), "network latency", "ms";
         /// How much longer a message may take. Later messages can then overtake earlier ones.
         minor jitter: Span = 300, Range::Linear(0, 2_000), "jitter", "ms";
         /// How long the application waits for a shard before it answers without that shard; 0 for
         /// ever.
-        minor patience: Span = 2_500, Range::Linear(0, 20_000), "shard timeout", "ms";
+        minor patience: Span = 2_500, Range::Linear(0, 20_000), "shard timeout", "ms",
+            zero: "no timeout for shards";
         /// How long a tick of the clocks takes in this run. In real Snowflake ids it is a
         /// millisecond.
         minor tick: Span = 500, Range::Linear(50, 60_000), "tick", "ms";

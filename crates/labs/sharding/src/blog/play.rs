@@ -3,15 +3,27 @@
 use super::action::Action;
 use super::fact::{Fact, Page};
 use super::model::Blog;
-use super::state::{Scope, State};
+use super::state::{Power, Scope, ShardNo, State};
 use super::words::{self, shard};
 use kernel::{Machine, Tone};
 use lab_kit::measure::numbers::{counted, list};
-use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
-pub(super) const STEPS: Steps = Steps::new(outcome, fault, "move");
+pub const PLAY: Play = Play {
+    preset: "write",
+    param: "keys",
+    buttons: &["post 0", "post 1", "home 0"],
+    outcome,
+    fault,
+    question: "move",
+    tested: super::story::TESTED,
+    ..Play::NONE
+};
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let frame = script.frame::<Blog>()?;
     let author = facts(&frame).find_map(|fact| match fact {
@@ -27,6 +39,14 @@ fn fault(script: &mut Script) -> Option<String> {
         })?;
         Some(format!("Crash the shard with {name}’s posts"))
     })
+}
+
+fn plain_fault(_: &Blog, state: &State) -> Option<Action> {
+    let is_up = |number: &ShardNo| state.shard(*number).power == Power::Up;
+    let posts = |number: ShardNo| state.shard(number).posts().count();
+    let up = state.shard_numbers().filter(is_up);
+    let fullest = up.max_by_key(|number| (posts(*number), std::cmp::Reverse(*number)));
+    fullest.map(Action::Crash)
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

@@ -4,12 +4,12 @@ use super::lesson;
 use super::properties::{
     COMPLETE, IDS_ARE_UNIQUE, IDS_INCREASE, IN_TIME, NEWEST_FIRST, NO_REPEAT, NO_SKIP, PARTIAL,
 };
-use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Clock, Do, From, Judged, Main, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Usage,
-    Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 
 const HOLE: Stop = Stop::new(
     &[From("hasty"), Judged(COMPLETE)],
@@ -153,20 +153,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "An offset skips a post",
-        "A shard is down",
-        "A crash during a move",
-        "A stride meets a new shard",
-        "Each shard counts alone",
-    ],
-    &[("Keep the order", &[]), ("A silent hole", &[]), ("Skip a post", &[])],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "keep-the-order",
+        title: "Keep the order",
         ask: "Bob moves to a shard whose clock is behind, and writes there. Change one parameter so \
               that his new post gets a greater id than his old ones.",
         task: Task {
@@ -176,11 +166,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Bob’s new shard has a clock that is behind. Can his next post sort below his \
                   older posts?",
             scene: "skew",
             yes: Goal::Break(IDS_INCREASE),
+            why: "An id begins with the time on its shard’s clock. The new shard’s clock is behind, so \
+         Bob’s newest post gets a smaller id.",
         }),
         hint: "The new shard has to know how far Bob’s ids have come.",
         why: "Bob’s last id moves along with his posts. The new shard makes only greater ids, \
@@ -188,6 +181,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "a-silent-hole",
+        title: "A silent hole",
         ask: "Here readers are sent to a user’s new shard before the posts are copied. Make a \
               page lack a post without a warning.",
         task: Task {
@@ -197,6 +191,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 100,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Make a user move, and read a timeline before the copy arrives.",
         why: "The new shard answers “no posts”, which looks like a complete response. So copy \
@@ -204,6 +199,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "never-read",
+        title: "Skip a post",
         ask: "Ada is reading page 1, and pages are fetched by offset. Make her skip a post.",
         task: Task {
             from: "by-hand&paging=offset&jitter=0",
@@ -212,6 +208,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 100,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Wait for page 1. What makes the older rows move up before she opens the next page?",
         why: "A deletion moves every older row up by one. The first row of page 2 slips onto page \
@@ -236,26 +233,30 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
 ];
 
-pub(super) const SCENARIO: Scenario = Scenario::new(
-    "shards skew users follows first-posts kept rows pages writes deletes reads joins-after \
-     delay jitter tick preload virtual-nodes",
-    &[Work::Count("standing"), Work::Count("pages")],
-);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: IDS_ARE_UNIQUE, by: &[Seen("A second post is stored")] },
+    Tested { law: IDS_INCREASE, by: &[Seen("A user writes a second post")] },
+    Tested { law: COMPLETE, by: &[Seen("A page from several shards is complete"), Seen(PARTIAL)] },
+    Tested { law: NEWEST_FIRST, by: &[Counted("pages", 1)] },
+    Tested { law: IN_TIME, by: &[Seen("A second post is stored")] },
+    Tested { law: NO_REPEAT, by: &[Seen("A reader opens the next page")] },
+    Tested { law: NO_SKIP, by: &[Seen("A reader opens the next page")] },
+];
 
-pub(super) const USAGE: Usage = super::play::STEPS.with(Usage::of(&["post 0", "post 1", "home 0"]));
-
-pub(super) const PLAY: Play = Play {
-    preset: "write",
-    param: "keys",
-    tested_by: &[
-        (IDS_ARE_UNIQUE, &[Seen("A second post is stored")]),
-        (IDS_INCREASE, &[Seen("A user writes a second post")]),
-        (COMPLETE, &[Seen("A page from several shards is complete"), Seen(PARTIAL)]),
-        (NEWEST_FIRST, &[Counted("pages", 1)]),
-        (IN_TIME, &[Seen("A second post is stored")]),
-        (NO_REPEAT, &[Seen("A reader opens the next page")]),
-        (NO_SKIP, &[Seen("A reader opens the next page")]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "An offset skips a post",
+        "A shard is down",
+        "A crash during a move",
+        "A stride meets a new shard",
+        "Each shard counts alone",
     ],
+    scenario: Scenario::new(
+        "shards skew users follows first-posts kept rows pages writes deletes reads joins-after \
+     delay jitter tick preload virtual-nodes",
+        &[Work::Count("standing"), Work::Count("pages")],
+    ),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

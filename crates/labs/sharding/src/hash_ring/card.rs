@@ -1,18 +1,12 @@
 //! What the page and the command line offer of the lab: its card, its parameters, and how parameters and data
 //! make a model.
 
+use lab_kit::{Card, CheckSpec, Data, InputSpec, Lab, MeasureSpec, Role, Spec};
 use std::cell::OnceCell;
 use std::rc::Rc;
 
 use kernel::{Param, Range};
 
-use lab_kit::check::Trial;
-use lab_kit::guide::{Guide, Usage};
-use lab_kit::intake::Intake;
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, Preset, Role};
-
-use super::action::Action;
 use super::cluster::Cluster;
 use super::keys::{KEYS_MAX, Keys};
 use super::members::{Members, PlacementError};
@@ -49,7 +43,8 @@ kernel::params! {
         minor zones: u32 = 1, Range::Linear(1, 5), "zones";
         /// Each shard's share of the keys. All are equal, or 1, 2 and 3 in turn, or the first takes
         /// four times as much.
-        minor weights: u32 = 0, Range::Choice(&["equal", "one-two-three", "one-heavy"]), "weights";
+        minor weights: u32 = 0, Range::Choice(&["equal", "one-two-three", "one-heavy"]), "weights",
+            labels: &["equal", "1, 2, 3 in turn", "one heavy shard"];
         /// How many lookups clients send on average, besides yours.
         minor lookups: u32 = 6, Range::Linear(0, 40), "lookups", "a second";
         /// How many positions multi-probe hashing tries for a key. The shard nearest to any of
@@ -57,10 +52,12 @@ kernel::params! {
         minor probes: u32 = 21, Range::Log(1, 100), "probes", "a key";
         /// The size of Maglev's table, a prime number. With a larger table the load is more even,
         /// and fewer keys move without need.
-        minor table: u32 = 0, Range::Choice(&["65537", "655373"]), "Maglev table", "slots";
+        minor table: u32 = 0, Range::Choice(&["65537", "655373"]), "Maglev table", "slots",
+            labels: &["65,537", "655,373"];
         /// For the strategy ring. The shards’ names can decide where their points are. Or each seed gives another
         /// ring, as other names would.
-        minor points: u32 = 0, Range::Choice(&["names", "seed"]), "ring points from";
+        minor points: u32 = 0, Range::Choice(&["names", "seed"]), "ring points from",
+            labels: &["the shards’ names", "the seed"];
     }
 }
 
@@ -72,74 +69,39 @@ pub(super) fn is_seeded(params: &[i64]) -> bool {
 }
 
 impl Lab for HashRing {
-    const CARD: Card = Card {
-        slug: "hash-ring",
-        title: lesson::TITLE,
-        question: "When a shard joins or leaves, which keys have to move?",
-        chapter: crate::TITLE,
-        injected_fault: "Kills the shard with the most keys; with a replication factor of 1, lookups of \
-                   these keys then fail",
-        check: Some(
-            "Can a key move without need, or a lookup go unanswered, whichever shards join, leave \
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "hash-ring",
+            title: lesson::TITLE,
+            question: "When a shard joins or leaves, which keys have to move?",
+            chapter: crate::TITLE,
+            check: Some(
+                "Can a key move without need, or a lookup go unanswered, whichever shards join, leave \
              or crash?",
-        ),
-    };
-    const ROLES: &'static [Role] = &[
-        Role::Hero("Drag s4 around the ring. Which keys move?"),
-        Role::Shortcut("Try 1,000 shards", "?shards=1000&lookups=0&seed=7"),
-        Role::Tagline("Histograms of the load, and the keys that move"),
-    ];
-    const PARAMS: &'static [Param] = PARAMS;
-    const CHOICES: &[(&str, &[&str])] = &[
-        ("weights", &["equal", "1, 2, 3 in turn", "one heavy shard"]),
-        ("table", &["65,537", "655,373"]),
-        ("points", &["the shards’ names", "the seed"]),
-    ];
-    const PRESETS: &'static [Preset] = presets::PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Use the ring", &["by-hand", "thousand", "three-and-a-fourth", "one-zone-dies"]),
-        (
-            "Shards join and leave",
-            &["before-and-after", "a-fourth-on-the-ring", "eight-on-a-ring", "the-report"],
-        ),
-        (
-            "Even load",
-            &[
-                "1-virtual-node",
-                "10-virtual-nodes",
-                "100-virtual-nodes",
-                "1000-virtual-nodes",
-                "luck",
+            ),
+            picture: "A dozen keys are shown by name, each in the colour of its shard. The \
+                                   shares count all keys.",
+            roles: &[
+                Role::Hero("Drag s4 around the ring. Which keys move?"),
+                Role::Shortcut("Try 1,000 shards", "?shards=1000&lookups=0&seed=7"),
+                Role::Tagline("Histograms of the load, and the keys that move"),
             ],
-        ),
-    ];
-    const ANSWERS: &'static [(&'static str, &'static str)] = &[
-        (
-            "grow-cheaply",
-            "A key stays only if hash ÷ 100 and hash ÷ 101 leave the same remainder. That is true \
-             of about one key in 101.",
-        ),
-        (
-            "even-load",
-            "A shard’s share is the length of its arc. More keys fill the same uneven arcs, so \
-             the shares stay uneven.",
-        ),
-    ];
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
-    const GUIDE: Guide = story::GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = story::PRACTICE;
-    const SCENARIO: lab_kit::guide::Scenario = story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("crash the fullest shard", "Which keys can still be read?");
-    const USAGE: Usage = story::USAGE;
-    const PLAY: lab_kit::guide::Play = story::PLAY;
-    const TRIALS: &'static [Trial] = trials::TRIALS;
-    const FORMULAS: &'static [Formula] = formulas::FORMULAS;
-    const PICTURE: &'static str = "A dozen keys are shown by name, each in the colour of its shard. The \
-                                   shares count all keys.";
-    const INTAKE: Option<&'static Intake> = Some(&data::INTAKE);
+        },
+        params: PARAMS,
+        presets: presets::PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: story::GUIDE,
+        practice: story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            coverage: super::coverage::COVERAGE,
+            trials: trials::TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec { formulas: formulas::FORMULAS, ..MeasureSpec::NONE },
+        input: InputSpec { intake: Some(&data::INTAKE), ..InputSpec::NONE },
+    };
 
     fn build(params: &[i64], data: Option<&Data>) -> Result<HashRing, String> {
         let setup = Setup::of(params)?;
@@ -151,14 +113,6 @@ impl Lab for HashRing {
             None => setup.members().map_err(|error| error.to_string())?,
         };
         Ok(HashRing { is_seeded: is_seeded(params), ..setup.model(keys, members)? })
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        let counts = &self.placed(state).load.counts;
-        let shards = state.cluster.members().shards().iter().zip(&**counts);
-        let alive = shards.filter(|(shard, _)| state.cluster.is_alive(shard.id));
-        let fullest = alive.max_by_key(|(shard, count)| (**count, std::cmp::Reverse(shard.id)));
-        fullest.map(|(shard, _)| Action::Kill(shard.id))
     }
 
     fn concerns(&self, law: &str) -> bool {

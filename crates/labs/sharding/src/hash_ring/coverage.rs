@@ -1,12 +1,14 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["shards", "keys", "replicas"],
-    workload: &[("membership changes", "membership change"), ("lookups", "lookup")],
-    faults: &[("crashes of shards or zones", "crash of a shard or zone")],
-    budget_keys: &[("membership changes", "changes"), ("lookups", "look-ups")],
+    budgets: &[
+        BudgetName::work("membership changes", "membership change").with_key("changes"),
+        BudgetName::work("lookups", "lookup").with_key("look-ups"),
+        BudgetName::fault("crashes of shards or zones", "crash of a shard or zone"),
+    ],
     mistakes: &[Mistake::new(
         "strategy=modulo",
         "ring",

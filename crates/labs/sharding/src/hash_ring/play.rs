@@ -6,16 +6,28 @@ use super::model::{Fact, HashRing, Key, State};
 use super::movement::{Cause, Movement};
 use super::{numbers, words};
 use kernel::{Machine, Tone};
-use lab_kit::steps::{Field, Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Field, Outcome, Play, Script, Typed, facts, frame};
 
 const EXAMPLE: &str = "user:42";
 /// So many further keys are tried, to find one whose shard is alive.
 const SPARE_KEYS: u32 = 64;
 
-pub(super) const STEPS: Steps = Steps {
-    fields: &[Field { label: "Your key", example: EXAMPLE, buttons: &[("Look up", look_up)] }],
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    param: "strategy",
+    buttons: &["remove:50|add:1", "add:50|remove:1"],
+    fields: &[Field {
+        label: "Your key",
+        example: EXAMPLE,
+        typed: Typed::Text,
+        buttons: &[("Look up", look_up)],
+    }],
     fields_first: false,
-    ..Steps::new(outcome, fault, "crash")
+    outcome,
+    fault,
+    question: "crash",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 fn look_up(key: &str) -> Result<String, String> {
@@ -26,6 +38,9 @@ fn look_up(key: &str) -> Result<String, String> {
 }
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let frame = script.frame::<HashRing>()?;
     let spare = (1..=SPARE_KEYS).map(|nth| format!("user:{nth}").into());
@@ -38,6 +53,14 @@ fn fault(script: &mut Script) -> Option<String> {
     script.act(&Action::Kill(shard).to_string())?;
     script.act(&Action::LookUp(key).to_string())?;
     Some(label)
+}
+
+fn plain_fault(lab: &HashRing, state: &State) -> Option<Action> {
+    let counts = &lab.placed(state).load.counts;
+    let shards = state.cluster.members().shards().iter().zip(&**counts);
+    let alive = shards.filter(|(shard, _)| state.cluster.is_alive(shard.id));
+    let fullest = alive.max_by_key(|(shard, count)| (**count, std::cmp::Reverse(shard.id)));
+    fullest.map(|(shard, _)| Action::Kill(shard.id))
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

@@ -4,12 +4,12 @@ use super::lesson;
 use super::properties::{
     ANSWERED, APART, FAILOVER, REPLICATED, REWEIGHTED, WHEN_JOINING, WHEN_LEAVING, WHEN_REWEIGHTED,
 };
-use lab_kit::guide::Evidence::Seen;
-use lab_kit::guide::Go::{Do, From, InjectedFault, Judged, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Do, From, InjectFault, Judged, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Usage,
-    Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::Seen;
+use lab_kit::play::Tested;
 
 /// The ring alone, without the shares of the shards.
 const RING: Look = Look::Topic("ring");
@@ -125,25 +125,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "A shard leaves",
-        "A larger machine",
-        "Replicas in three zones",
-        "Jump hashing refuses",
-        "Maglev moves extra keys",
-        "Virtual nodes even the load",
-    ],
-    &[
-        ("Grow cheaply", &[]),
-        ("Even the load", &["The fullest shard holds at most 1.15 times its share"]),
-        ("Kill both replicas", &[]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "grow-cheaply",
+        title: "Grow cheaply",
         ask: "A fourth shard joins. Choose a strategy under which no key moves between \
               the three old shards.",
         task: Task {
@@ -153,11 +138,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Under modulo hashing, one shard joins 100 others. Do more than half of the keys \
                   move?",
             scene: "three-and-a-fourth&shards=100",
             yes: Goal::AtLeast("moved_percent", 50.0),
+            why: "A key stays only if hash ÷ 100 and hash ÷ 101 leave the same remainder. That is true \
+             of about one key in 101.",
         }),
         hint: "The position of a key must not depend on the number of shards.",
         why: "A consistent strategy leaves each key in place unless the new shard takes it. \
@@ -165,6 +153,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "even-load",
+        title: "Even the load",
         ask: "The fullest of eight shards holds 2.6 times its share. Change one parameter so that no \
               shard holds more than 1.15 times its share.",
         task: Task {
@@ -174,11 +163,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &["The fullest shard holds at most 1.15 times its share"],
         guess: Some(Guess {
             ask: "Each shard has one point on the ring. Do ten times as many keys make the load \
                   even?",
             scene: "virtual-nodes=1&keys=100000&seed=7",
             yes: Goal::AtMost("peak_to_mean", 1.15),
+            why: "A shard’s share is the length of its arc. More keys fill the same uneven arcs, so \
+             the shares stay uneven.",
         }),
         hint: "The keys are spread evenly around the ring. The lengths of the arcs are not even.",
         why: "With many virtual nodes, a shard’s long and short arcs cancel out. Four times as \
@@ -186,6 +178,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "both-copies",
+        title: "Kill both replicas",
         ask: "Every key has two replicas on these eight shards. Kill two shards so that a lookup \
               fails.",
         task: Task {
@@ -195,6 +188,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 1_000,
         },
+        goal_texts: &[],
         guess: None,
         hint: "The second replica is on the next shard clockwise. Begin with a shard that holds many \
                keys.",
@@ -219,37 +213,40 @@ const SAFEGUARDS: &[Safeguard] = &[
         say: "The dead shard’s keys have replicas on other shards. These shards answer instead.",
         offer: "Try it without replicas",
         without: Stop::new(
-            &[From("one-zone-dies&replicas=1&cues="), InjectedFault, Said("no shard answered")],
+            &[From("one-zone-dies&replicas=1&cues="), InjectFault, Said("no shard answered")],
             Look::Law(ANSWERED),
             "Each key has one copy. A shard dies, and lookups of its keys fail.",
         ),
     },
 ];
 
-pub(super) const SCENARIO: Scenario =
-    Scenario::new("shards keys weights lookups points", &[Work::Count("answered")]);
+pub(super) const TESTED: &[Tested] = &[
+    Tested {
+        law: "Every key has exactly one owner",
+        by: &[
+            Seen("A key’s owner answers a lookup"),
+            Seen("A shard leaves, and its keys move"),
+            Seen("A shard joins, and keys move to it"),
+        ],
+    },
+    Tested { law: APART, by: &[Seen(REPLICATED)] },
+    Tested { law: WHEN_LEAVING, by: &[Seen("A shard leaves, and its keys move")] },
+    Tested { law: WHEN_JOINING, by: &[Seen("A shard joins, and keys move to it")] },
+    Tested { law: WHEN_REWEIGHTED, by: &[Seen(REWEIGHTED)] },
+    Tested { law: ANSWERED, by: &[Seen("A key’s owner answers a lookup"), Seen(FAILOVER)] },
+];
 
-pub(super) const USAGE: Usage =
-    super::play::STEPS.with(Usage::of(&["remove:50|add:1", "add:50|remove:1"]));
-
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "strategy",
-    tested_by: &[
-        (
-            "Every key has exactly one owner",
-            &[
-                Seen("A key’s owner answers a lookup"),
-                Seen("A shard leaves, and its keys move"),
-                Seen("A shard joins, and keys move to it"),
-            ],
-        ),
-        (APART, &[Seen(REPLICATED)]),
-        (WHEN_LEAVING, &[Seen("A shard leaves, and its keys move")]),
-        (WHEN_JOINING, &[Seen("A shard joins, and keys move to it")]),
-        (WHEN_REWEIGHTED, &[Seen(REWEIGHTED)]),
-        (ANSWERED, &[Seen("A key’s owner answers a lookup"), Seen(FAILOVER)]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "A shard leaves",
+        "A larger machine",
+        "Replicas in three zones",
+        "Jump hashing refuses",
+        "Maglev moves extra keys",
+        "Virtual nodes even the load",
     ],
+    scenario: Scenario::new("shards keys weights lookups points", &[Work::Count("answered")]),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

@@ -1,15 +1,16 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, Mistake, PresetBudgets};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["writers", "shards"],
-    workload: &[("requests", "request"), ("careful shards", "careful shard")],
-    faults: &[
-        ("crashes", "crash"),
-        ("writers disconnected", "writer disconnected"),
-        ("clocks set back", "clock set back"),
-        ("hurried shards", "hurried shard"),
+    budgets: &[
+        BudgetName::work("requests", "request"),
+        BudgetName::work("careful shards", "careful shard"),
+        BudgetName::fault("crashes", "crash"),
+        BudgetName::fault("writers disconnected", "writer disconnected"),
+        BudgetName::fault("clocks set back", "clock set back"),
+        BudgetName::fault("hurried shards", "hurried shard"),
     ],
     mistakes: &[
         Mistake::new(
@@ -22,9 +23,9 @@ pub(super) const COVERAGE: Coverage = Coverage {
         Mistake::new("random-bits=two", "as-it-should-be", "A UUID has only two random bits."),
     ],
     preset_budgets: &[
-        ("shard-in-a-hurry", "requests=3&crashes=0&hurried=1"),
-        ("hurried-shard", "requests=3&crashes=0&hurried=1"),
-        ("forgetful-worker", "clocks=1"),
+        PresetBudgets { preset: "shard-in-a-hurry", budgets: "requests=3&crashes=0&hurried=1" },
+        PresetBudgets { preset: "hurried-shard", budgets: "requests=3&crashes=0&hurried=1" },
+        PresetBudgets { preset: "forgetful-worker", budgets: "clocks=1" },
     ],
     ..Coverage::NONE
 };

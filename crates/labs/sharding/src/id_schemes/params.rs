@@ -12,7 +12,8 @@ kernel::params! {
         /// How many application servers write rows and need ids.
         major writers: u8 = 3, Range::Linear(1, 4), "writers";
         /// The mean time between two requests at a writer. With 0, only you send requests.
-        major request_every: u64 = 900, Range::Linear(0, 5_000), "a request every", "ms";
+        major request_every: u64 = 900, Range::Linear(0, 5_000), "a request every", "ms",
+            zero: "requests only by hand";
         /// How long a message takes between a writer and a server.
         major network: Span = 120, Range::Linear(0, 1_000), "network latency", "ms";
         /// How many numbers the coordinator leases to a writer at once.
@@ -28,11 +29,12 @@ kernel::params! {
         minor shards: u8 = 2, Range::Linear(1, 4), "shards";
         /// Where the counter and the coordinator keep their numbers: on disk, or in memory, where a
         /// crash deletes them.
-        minor keeps: bool = 0, Range::Choice(&["on-disk", "in-memory"]), "the central server keeps";
+        minor keeps: bool = 0, Range::Choice(&["on-disk", "in-memory"]), "the central server keeps",
+            labels: &["its numbers on disk", "its numbers in memory"];
         /// How many random bits a UUID has. It should be 122 in version 4 and 74 in version 7; the
         /// other choices leave fewer in both.
         minor random_bits: u32 = 0, Range::Choice(&["as-it-should-be", "eight", "four", "two"]),
-            "random bits";
+            "random bits", labels: &["as the standard says", "8", "4", "2"];
         /// How far the last writer’s clock is behind the first writer’s. The others lie between.
         minor skew: u32 = 150, Range::Linear(0, 1_000), "clock skew", "ms";
         /// How far a clock goes back when you or a random fault set it back.
@@ -40,7 +42,8 @@ kernel::params! {
         /// After how long a request without an id counts as failed.
         minor time_out: Span = 2_500, Range::Linear(100, 5_000), "timeout", "ms";
         /// After how long a fault is repaired by itself. With 0 it never is.
-        minor repair: Span = 4_000, Range::Linear(0, 20_000), "repair", "ms";
+        minor repair: Span = 4_000, Range::Linear(0, 20_000), "repair", "ms",
+            zero: "no automatic repair";
     }
 }
 

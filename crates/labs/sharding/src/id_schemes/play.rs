@@ -6,13 +6,25 @@ use super::state::State;
 use super::words;
 use kernel::{Frame, Machine, Span, Tone};
 use lab_kit::measure::numbers::{duration, list};
-use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
-pub(super) const STEPS: Steps =
-    Steps { script: Some("fair-weather"), ..Steps::new(outcome, fault, "counter") };
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("fair-weather"),
+    param: "writers",
+    buttons: &["request 1", "request 2"],
+    outcome,
+    fault,
+    question: "counter",
+    tested: super::story::TESTED,
+    ..Play::NONE
+};
 
 /// The central server crashes first, and then the shard of the next row. The writer is one that has leased numbers.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let state = script.frame::<IdSchemes>()?.state;
     let up = || (0..).zip(&state.writers).filter(|(_, it)| it.is_up);
@@ -28,6 +40,14 @@ fn fault(script: &mut Script) -> Option<String> {
     let shard = script.frame::<IdSchemes>()?.state.open.back()?.shard;
     script.act(&crash(Node::Shard(shard)))?;
     Some(format!("Crash shard {} during a request", shard + 1))
+}
+
+fn plain_fault(_: &IdSchemes, state: &State) -> Option<Action> {
+    let shards = (0..).zip(&state.shards).filter(|(_, shard)| shard.is_up);
+    let shard = shards.map(|(shard, _)| Node::Shard(shard));
+    let centre = state.is_centre_up.then_some(Node::Centre);
+    let node = centre.into_iter().chain(shard).next()?;
+    Some(Action::Break(Anomaly::Down(node)))
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

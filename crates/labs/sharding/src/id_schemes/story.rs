@@ -2,11 +2,12 @@
 
 use super::lesson;
 use super::properties::{COUNTER, DATED, LEASES, RANDOM, SNOWFLAKE, STRIDE};
-use lab_kit::guide::Evidence::Counted;
 use lab_kit::guide::Go::{Clock, Do, From, Judged, Main, Reaches, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::Counted;
+use lab_kit::play::Tested;
 
 const FORGETS: Stop = Stop::new(
     &[From("forgetful-counter"), Judged(COUNTER)],
@@ -135,24 +136,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "A crash wastes a range",
-        "An overloaded counter",
-        "Too few random bits",
-        "A writer forgets its last id",
-        "Which scheme suffers first",
-    ],
-    &[
-        ("Overlapping ranges", &[]),
-        ("Outlast the crash", &["No request for a leased id fails"]),
-        ("Hide the round trip", &["The mean latency is at most 25 ms"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "forget-a-number",
+        title: "Overlapping ranges",
         ask: "One server here keeps its numbers in memory only. Crash one server so that two \
               leased ranges overlap.",
         task: Task {
@@ -162,6 +149,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 1_000,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Wait until a range has been leased. Which server knows where the next range begins?",
         why: "The central server restarts at 1 and leases the same numbers again. It must write \
@@ -169,6 +157,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "outlast-the-crash",
+        title: "Outlast the crash",
         ask: "The central server will be down for 20 seconds. Change one parameter so that leased \
               ranges fail no request.",
         task: Task {
@@ -178,11 +167,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 500,
         },
+        goal_texts: &["No request for a leased id fails"],
         guess: Some(Guess {
             ask: "Writers lease five numbers at a time and prefetch. Does that carry them \
                   through 20 seconds without the central server?",
             scene: "centre-crashes&repair=20000&prefetch=on",
             yes: Goal::AtMost("leases_failed", 0.0),
+            why: "A writer holds fewer than ten numbers, and needs about one a second. Its numbers run out \
+         long before the central server is back.",
         }),
         hint: "Each writer needs about one number a second.",
         why: "A range must last as long as the outage. The price is a larger gap when a writer \
@@ -190,6 +182,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "hide-the-trip",
+        title: "Hide the round trip",
         ask: "With ranges of five numbers, the mean latency is 68 ms. Bring that below 25 \
               ms, without larger ranges.",
         task: Task {
@@ -199,6 +192,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 500,
         },
+        goal_texts: &["The mean latency is at most 25 ms"],
         guess: None,
         hint: "A request waits only when its writer’s range is empty.",
         why: "The writer fetches the next range while it still has numbers. The round trip still \
@@ -223,27 +217,33 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
 ];
 
-pub(super) const SCENARIO: Scenario = Scenario::new(
-    "writers request-every network service skew set-back repair",
-    &[
-        Work::Count("counter"),
-        Work::Count("leases"),
-        Work::Count("stride"),
-        Work::Count("snowflake"),
-    ],
-);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: COUNTER, by: &[Counted("counter", 2)] },
+    Tested { law: LEASES, by: &[Counted("leases", 2)] },
+    Tested { law: STRIDE, by: &[Counted("stride", 2)] },
+    Tested { law: RANDOM, by: &[Counted("v4", 2)] },
+    Tested { law: DATED, by: &[Counted("v7", 2)] },
+    Tested { law: SNOWFLAKE, by: &[Counted("snowflake", 2)] },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "writers",
-    tested_by: &[
-        (COUNTER, &[Counted("counter", 2)]),
-        (LEASES, &[Counted("leases", 2)]),
-        (STRIDE, &[Counted("stride", 2)]),
-        (RANDOM, &[Counted("v4", 2)]),
-        (DATED, &[Counted("v7", 2)]),
-        (SNOWFLAKE, &[Counted("snowflake", 2)]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "A crash wastes a range",
+        "An overloaded counter",
+        "Too few random bits",
+        "A writer forgets its last id",
+        "Which scheme suffers first",
     ],
+    scenario: Scenario::new(
+        "writers request-every network service skew set-back repair",
+        &[
+            Work::Count("counter"),
+            Work::Count("leases"),
+            Work::Count("stride"),
+            Work::Count("snowflake"),
+        ],
+    ),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

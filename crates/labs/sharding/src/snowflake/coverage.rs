@@ -1,12 +1,17 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, FaultParam, Mistake, PresetBudgets};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["workers"],
-    faults: &[("clock faults", "clock fault"), ("crashes", "crash")],
-    budget_keys: &[("clock faults", "movements")],
-    fault_params: &[("skew", ""), ("drift", "")],
+    budgets: &[
+        BudgetName::fault("clock faults", "clock fault").with_key("movements"),
+        BudgetName::fault("crashes", "crash"),
+    ],
+    fault_params: &[
+        FaultParam { param: "skew", budget: "" },
+        FaultParam { param: "drift", budget: "" },
+    ],
     mistakes: &[
         Mistake::new(
             "policy=reset",
@@ -21,6 +26,6 @@ pub(super) const COVERAGE: Coverage = Coverage {
         )
         .with_budgets("crashes=1"),
     ],
-    preset_budgets: &[("forgotten", "crashes=1")],
+    preset_budgets: &[PresetBudgets { preset: "forgotten", budgets: "crashes=1" }],
     ..Coverage::NONE
 };

@@ -20,20 +20,23 @@ kernel::params! {
         /// 1970; the bits of “your own” are set under “More”.
         major layout: u32 = 0,
             Range::Choice(&["own", "prototype", "twitter", "discord", "instagram", "sonyflake"]),
-            "layout";
+            "layout",
+            labels: &["your own", "prototype", "Twitter", "Discord", "Instagram", "Sonyflake"];
         /// How many workers there are. A worker is a server that makes ids.
         major workers: u8 = 3, Range::Linear(1, 4), "workers";
         /// What a worker does while its clock is behind its last id. It refuses requests, lets them
         /// wait, or borrows ticks from the future. Reset is a mistake: it begins the sequence
         /// again.
         major policy: u32 = 0, Range::Choice(&["refuse", "wait", "borrow", "reset"]),
-            "clock goes back";
+            "clock goes back",
+            labels: &["refuse requests", "wait", "borrow ticks", "reset the sequence"];
         /// How many ids clients request from all workers together, on average.
         major load: u32 = 9, Range::Log(1, LOAD_MAX as i64), "load", "ids a second";
         /// How far each worker’s clock is ahead of the clock of the worker before it, at the start.
         major skew: i64 = 0, Range::Linear(-1_000, 1_000), "clock skew", "ms";
         /// Whether each worker has its own worker id, or the first two have the same one by mistake.
-        minor numbers: bool = 0, Range::Choice(&["own", "alike"]), "worker ids";
+        minor numbers: bool = 0, Range::Choice(&["own", "alike"]), "worker ids",
+            labels: &["all different", "two are the same"];
         /// By how many thousandths the clock of worker B runs too fast. A negative number makes it
         /// slow. Real clocks are wrong by some hundredths of a thousandth.
         minor drift: i64 = 0,
@@ -46,7 +49,8 @@ kernel::params! {
         /// What a worker does when it restarts. It has forgotten its last id and begins at once, or
         /// it waits one tick first, or it reads the id from disk.
         minor restart: u32 = 0, Range::Choice(&["forgets", "waits-a-tick", "remembers"]),
-            "after a crash";
+            "after a crash",
+            labels: &["forgets its last id", "waits one tick", "remembers its last id"];
         /// How many bits the timestamp has in the layout “your own”.
         minor time_bits: u32 = 41, Range::Linear(4, 48), "timestamp", "bits";
         /// How many bits the worker id has in the layout “your own”.
@@ -60,7 +64,8 @@ kernel::params! {
         minor epoch: u64 = 0, Range::Linear(0, 50), "epoch", "years back";
         /// Whether the model checker may move clocks only as often as its budget allows, or any number of
         /// times.
-        minor moves: bool = 0, Range::Choice(&["counted", "freely"]), "model checker moves clocks";
+        minor moves: bool = 0, Range::Choice(&["counted", "freely"]), "model checker moves clocks",
+            labels: &["within the budget", "any number of times"];
         /// No clock is ever further from true time than this, rounded up to whole ticks.
         minor clock_bound: u64 = 1_000, Range::Log(1, 2_000), "clocks are off at most", "ms";
         /// Whether simulated clients request ids. Without them, only you do.

@@ -3,25 +3,45 @@
 use super::action::Action;
 use super::fact::{Fact, IssuedId};
 use super::issuing::waiting;
-use super::model::Snowflake;
+use super::model::{Snowflake, State};
 use super::words::{self, letter, ms, worker};
 use kernel::{Frame, Machine, Span, Tone};
-use lab_kit::Lab;
 use lab_kit::measure::numbers::{counted, list};
-use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{LabLink, Outcome, Play, Script, facts, frame};
 
-pub(super) const STEPS: Steps = Steps::new(outcome, fault, "shared-id");
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    param: "policy",
+    today: "start",
+    buttons: &["ask:0", "burst:5000", "ask:1"],
+    onward: Some(LabLink { slug: "blog", text: "Use such ids in a blog" }),
+    outcome,
+    fault,
+    question: "shared-id",
+    tested: super::story::TESTED,
+    ..Play::NONE
+};
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let frame = script.frame::<Snowflake>()?;
-    let mistake @ Action::Number(other, _) = frame.model.injected_fault(frame.state)? else {
+    let mistake @ Action::Number(other, _) = plain_fault(frame.model, frame.state)? else {
         return None;
     };
     for action in [mistake, Action::Ask(0), Action::Ask(other)] {
         script.act(&action.to_string())?;
     }
     Some(format!("Give {} the worker id of A", letter(other)))
+}
+
+fn plain_fault(_: &Snowflake, state: &State) -> Option<Action> {
+    let numbers = state.workers.iter().map(|worker| worker.number);
+    let mut others = (0..).zip(numbers).skip(1);
+    let first = state.workers.first()?.number;
+    others.find(|(_, number)| *number != first).map(|(at, _)| Action::Number(at, first))
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

@@ -2,12 +2,12 @@
 
 use super::lesson;
 use super::properties::UNIQUE;
-use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Clock, Do, From, InjectedFault, Judged, Main, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Clock, Do, From, InjectFault, Judged, Main, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Usage,
-    Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 
 const PROTOTYPE: &str = "layout=prototype&load=1&seed=3";
 /// The speed at which clocks are shown: a tick of 250 ms takes two seconds.
@@ -107,28 +107,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Waiting for the clock",
-        "Resetting the sequence",
-        "One tick is not enough",
-        "The timestamp runs out",
-        "Model-check two clocks",
-        "How far ids are out of order",
-    ],
-    &[
-        (
-            "No refused requests",
-            &["No request is refused", "No request is lost", "At least 80 ids are made"],
-        ),
-        ("Eighty ids a second", &["No request is rejected"]),
-        ("The same id twice", &[]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "refuse-nobody",
+        title: "No refused requests",
         ask: "The clock of worker B will be set back. Change one parameter so that no request is \
               refused and no id is made twice. The workers must still make 80 ids.",
         task: Task {
@@ -143,6 +125,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 100,
         },
+        goal_texts: &["No request is refused", "No request is lost", "At least 80 ids are made"],
         guess: None,
         hint: "Refusing is not the only safe answer to a clock that is behind.",
         why: "A worker may wait for its clock, or continue from its last id. Waiting adds latency. \
@@ -150,6 +133,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "eighty-a-second",
+        title: "Eighty ids a second",
         ask: "Clients request 80 ids a second, and the queues overflow. Change one parameter so that \
               no request is rejected.",
         task: Task {
@@ -159,11 +143,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 1_000,
         },
+        goal_texts: &["No request is rejected"],
         guess: Some(Guess {
             ask: "Three workers cannot make 80 ids a second. Does a queue for 64 requests instead \
                   of 8 prevent all rejections?",
             scene: "load=80&seed=3&room=64",
             yes: Goal::AtMost("lost", 0.0),
+            why: "Three workers make at most 48 ids a second, and clients request 80. So a queue of any \
+         length fills up.",
         }),
         hint: "Each worker has four ticks a second, and four ids in a tick.",
         why: "Each bit more for the sequence doubles the ids of a tick. A longer queue only \
@@ -171,6 +158,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "the-same-id",
+        title: "The same id twice",
         ask: "The workers have different worker ids and refuse while their clocks are behind. Make \
               one of them repeat an id anyway.",
         task: Task {
@@ -180,6 +168,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 4,
             steps: 500,
         },
+        goal_texts: &[],
         guess: None,
         hint: "A worker keeps its last id in memory only. Let it make an id first.",
         why: "The worker forgot its last id and came back in a tick that it had used. Keeping the \
@@ -193,42 +182,42 @@ const SAFEGUARDS: &[Safeguard] = &[Safeguard {
           made ids for the same tick.",
     offer: "Let both use the same tick",
     without: Stop::new(
-        &[From("seed=3"), InjectedFault, Judged(UNIQUE)],
+        &[From("seed=3"), InjectFault, Judged(UNIQUE)],
         Look::Law(UNIQUE),
         "Two workers have the same worker id and begin the same tick. Both make the same id.",
     ),
 }];
 
-pub(super) const SCENARIO: Scenario =
-    Scenario::new("load skew drift moves clock-bound", &[Work::Count("made")]);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: UNIQUE, by: &[Counted("made", 2)] },
+    Tested {
+        law: "Each new id of a worker is greater",
+        by: &[
+            Seen("A worker makes two ids in one tick"),
+            Seen("A clock is behind its worker’s last id"),
+        ],
+    },
+    Tested {
+        law: "No id is out of order by more than clocks allow",
+        by: &[Seen("An id has an earlier time than one made before it")],
+    },
+    Tested {
+        law: "No id is further in the future than allowed",
+        by: &[Seen("A clock is behind its worker’s last id"), Seen("A tick runs out of ids")],
+    },
+];
 
-pub(super) const USAGE: Usage = super::play::STEPS.with(
-    Usage::of(&["ask:0", "burst:5000", "ask:1"])
-        .dated("start")
-        .leading_to("Use such ids in a blog", "blog"),
-);
-
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "policy",
-    tested_by: &[
-        (UNIQUE, &[Counted("made", 2)]),
-        (
-            "Each new id of a worker is greater",
-            &[
-                Seen("A worker makes two ids in one tick"),
-                Seen("A clock is behind its worker’s last id"),
-            ],
-        ),
-        (
-            "No id is out of order by more than clocks allow",
-            &[Seen("An id has an earlier time than one made before it")],
-        ),
-        (
-            "No id is further in the future than allowed",
-            &[Seen("A clock is behind its worker’s last id"), Seen("A tick runs out of ids")],
-        ),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Waiting for the clock",
+        "Resetting the sequence",
+        "One tick is not enough",
+        "The timestamp runs out",
+        "Model-check two clocks",
+        "How far ids are out of order",
     ],
+    scenario: Scenario::new("load skew drift moves clock-bound", &[Work::Count("made")]),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

@@ -2,35 +2,38 @@
 
 use super::lesson;
 use super::lesson::sources::{CASSANDRA_TABLE, ROCKSDB};
-use super::messages::Action;
 use super::params::{BloomFilter, Settings};
 use super::properties::{FALSE_POSITIVE, NEVER_FREE, NEVER_TAKEN, SAVES};
 use super::rates::{COUNTED, FORMULAS};
 use super::state::{State, Step};
-use super::story::{ANSWERS, GUIDE, SCENARIO};
-use kernel::Param;
+use super::story::GUIDE;
 use kernel::sweep::Length;
 use lab_kit::check::{Coverage, Mean, Mistake, Printed, Small, Trial};
-use lab_kit::guide::{Guide, Scenario, Usage};
-use lab_kit::measure::Formula;
 use lab_kit::measure::numbers::things;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 const ANN_LEAVES: &[(u64, u64, &str)] = &[(2, 2_000_000, "remove ann"), (3, 4_000_000, "ask bob")];
 
 lab_kit::presets! { Settings::PARAMS;
+    ["Small filters"]
     "eight-names", "Eight names in 32 bits", "seed=fbb2e1",
         "Eight names sign up, and then visitors ask. Type a name of your own above the picture.";
+    "by-hand", "Your own names", "visitors=off&seed=fbb2e1",
+        "The filter is empty: all 32 bits are 0. Sign up alice, and see which bits become 1. Then ask for bob.";
     "too-full", "Too full", "names=16&bits=2&filled=on&seed=fbb2e1",
         "Twice the names in the same 32 bits: about every second free name is a false positive.";
     "too-many-hashes", "Too many hashes", "hashes=12&filled=on&seed=1",
         "Twelve hashes for each name set nearly every bit.";
     "counting", "A counting filter", "kind=counting&filled=on&seed=fbb2e1",
         "A counter for each bit lets ann leave, and bob is still found.", ANN_LEAVES;
+
+    ["Large filters"]
     "million", "A million names", "names=1000000&bits=10&hashes=7&seed=1",
         "Ten bits for each name and seven hashes give 0.82 % false positives, in 1.25 MB.";
     "blocked", "One cache line", "kind=blocked&names=100000&bits=10&hashes=6&seed=1",
         "All bits of a name are in one block of 512, so a lookup reads one cache line.";
+
+    ["Mistakes"]
     "clear-bits", "Bits are cleared", "mistake=clear-bits&filled=on&seed=fbb2e1",
         "The server clears the bits of ann, and bob needs one of them.", ANN_LEAVES;
     "wrap", "A counter wraps", "kind=counting&counter-bits=2&mistake=wrap&seed=5d",
@@ -39,8 +42,6 @@ lab_kit::presets! { Settings::PARAMS;
         "Two writers read the same word, and each writes its own copy back.";
     "trust-filter", "“Perhaps” as “taken”", "mistake=trust-filter&filled=on&seed=fbb2e1",
         "The server never asks the database, so a false positive refuses a free name.";
-    "by-hand", "Your own names", "visitors=off&seed=fbb2e1",
-        "The filter is empty: all 32 bits are 0. Sign up alice, and see which bits become 1. Then ask for bob.";
 }
 
 const SMALL: Small = Small {
@@ -149,56 +150,39 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for BloomFilter {
-    const CARD: Card = Card {
-        slug: "bloom-filter",
-        title: lesson::TITLE,
-        question: "How can a few bits know that a user name is free?",
-        chapter: crate::TITLE,
-        injected_fault: "Takes a name out of the filter, and asks for a name that shares a bit with it",
-        check: Some("Can a taken name be called free, while names sign up and leave?"),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "bloom-filter",
+            title: lesson::TITLE,
+            question: "How can a few bits know that a user name is free?",
+            chapter: crate::TITLE,
+            check: Some("Can a taken name be called free, while names sign up and leave?"),
+            picture: "A name points to three bits in a row, and other names have set them.",
+            ..Card::NONE
+        },
+        params: Settings::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(SMALL),
+            coverage: COVERAGE,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::steps(300),
+            formulas: FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PICTURE: &'static str =
-        "A name points to three bits in a row, and other names have set them.";
-    const PARAMS: &'static [Param] = Settings::PARAMS;
-    const CHOICES: &[(&str, &[&str])] = &[(
-        "mistake",
-        &[
-            "none",
-            "clears a name’s bits",
-            "counters wrap around",
-            "no atomic OR",
-            "takes “perhaps” for “taken”",
-        ],
-    )];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Small filters", &["by-hand", "eight-names", "too-full", "too-many-hashes", "counting"]),
-        ("Large filters", &["million", "blocked"]),
-        ("Mistakes", &["clear-bits", "wrap", "race", "trust-filter"]),
-    ];
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
-    const SCENARIO: Scenario = SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("delete a name", "Is each other name still found?");
-    const FIRST_TRY_AFTER: Option<&'static str> = Some("ann is taken");
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&[]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const SMALL: Option<Small> = Some(SMALL);
-    const COVERAGE: Coverage = COVERAGE;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const FORMULAS: &'static [Formula] = FORMULAS;
-    const MEASURE: Length = Length::steps(300);
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Settings::try_read(params).map(BloomFilter::new)
-    }
-
-    fn injected_fault(&self, _: &State) -> Option<Action> {
-        Some(Action::RemoveSharer)
     }
 
     fn speed(&self) -> Option<f64> {

@@ -52,7 +52,9 @@ kernel::params! {
         major hashes: u32 = 3, Linear(1, 16), "Hashes";
         /// The server clears the bits of a name that leaves, or lets counters wrap. Or it sets bits without an
         /// atomic OR, or takes “perhaps” for “taken”.
-        major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "clears a name’s bits", "counters wrap around", "no atomic OR",
+                "takes “perhaps” for “taken”"];
         /// The bits of each counter in a counting filter. Two bits count to 3, and four bits to 15.
         minor counter_bits: Width = 1, Width::RANGE, "Counter size", "bits";
         /// How many threads sign names up. With two, a sign-up takes time and can overlap another.

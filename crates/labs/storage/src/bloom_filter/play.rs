@@ -6,7 +6,7 @@ use super::params::{BloomFilter, Kind};
 use super::state::{State, Step};
 use kernel::{Machine, Model, Tone};
 use lab_kit::measure::numbers::{count, list};
-use lab_kit::steps::{Field, Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Field, Outcome, Play, Script, Typed, facts, frame};
 
 /// These actions are a lookup where the name is taken already, or is not taken.
 const JOIN: &str = "join ";
@@ -15,11 +15,15 @@ const ASKED: &str = "bob";
 /// So many names are tried for one that sets a certain slot.
 const TRIED: u32 = 600;
 
-pub const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("eight-names"),
+    param: "bits",
     fields: &[
         Field {
             label: "A name that signs up",
             example: "alice",
+            typed: Typed::Text,
             buttons: &[
                 ("Sign up", |name| action(JOIN, name)),
                 ("Remove", |name| action(LEAVE, name)),
@@ -28,11 +32,15 @@ pub const STEPS: Steps = Steps {
         Field {
             label: "A name to ask for",
             example: ASKED,
+            typed: Typed::Text,
             buttons: &[("Ask if it is free", |name| action("ask ", name))],
         },
     ],
-    script: Some("eight-names"),
-    ..Steps::new(outcome, fault, "false-positive")
+    outcome,
+    fault,
+    question: "false-positive",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 fn action(verb: &str, name: &str) -> Result<String, String> {
@@ -53,6 +61,9 @@ pub fn read_action(state: &State, text: &str) -> Option<Action> {
 
 /// Other names sign up until they have set all slots of a free name. A large filter has no such names at hand.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<BloomFilter>(|_, _| Some(Action::RemoveSharer));
+    }
     script.settle()?;
     let frame = script.frame::<BloomFilter>()?;
     let (model, state) = (*frame.model, frame.state);
@@ -280,7 +291,7 @@ mod tests {
         let entry = lab_kit::testing::entry::<BloomFilter>();
         let mut run = entry.run("by-hand&filled=on").unwrap();
         run.take(kernel::UserAction::Say(Action::RemoveSharer.text().into())).unwrap();
-        STEPS.finish(entry, &mut run);
+        PLAY.finish(entry, &mut run);
         let text = outcome(run.machine()).unwrap().text;
         assert!(text.ends_with("10 fell to 0 when “ann” was removed."), "{text}");
     }

@@ -3,13 +3,14 @@
 use super::lesson;
 use super::properties::{FALSE_POSITIVE, NEVER_FREE, NEVER_TAKEN};
 use super::rates::{EXPECTED, FREE, MEMORY, REPLIES};
-use lab_kit::guide::Evidence::{Remembered, Seen};
-use lab_kit::guide::Go::{self, Do, From, InjectedFault, Judged, Main, Reaches, Said, Skip, Touch};
+use lab_kit::guide::Go::{self, Do, From, InjectFault, Judged, Main, Reaches, Said, Skip, Touch};
 use lab_kit::guide::Goal::{AtMost, Break, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Remembered, Seen};
+use lab_kit::play::Tested;
 
 const ANN_LEAVES: Go = Said("ann is removed");
 
@@ -122,30 +123,10 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Your own name",
-        "A name is removed",
-        "A filter that is too full",
-        "Too many hashes",
-        "One cache line",
-        "A counter wraps",
-        "Two writers race",
-        "Trusting the filter",
-    ],
-    &[
-        ("Fool the filter", &[]),
-        ("Hide a name", &[]),
-        (
-            "Size a filter",
-            &["At most 1 % false positives are expected", "The filter needs at most 1,250 bytes"],
-        ),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "fool",
+        title: "Fool the filter",
         ask: "Find a false positive. Type free names until all bits of one are 1, and then press Ask.",
         task: Task {
             from: "filled=on&visitors=off&seed=3",
@@ -154,12 +135,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 10,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Typing costs no move. Add one letter after another: about every fifth name is a false positive.",
         why: "Other names have set all its bits. The filter stores no names, so it cannot tell who set a bit.",
     },
     Challenge {
         key: "hide",
+        title: "Hide a name",
         ask: "This server clears the bits of a name that leaves. Remove one name. Then ask for a taken name that is \
               now called free.",
         task: Task {
@@ -169,16 +152,20 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 10,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "No name is removed, but the filter is far too full. Can it call a taken name free?",
             scene: "names=16&bits=1&filled=on&seed=1",
             yes: Break(NEVER_FREE),
+            why: "A sign-up only turns bits to 1, so the bits of a taken name stay 1. A full filter is useless, but never hides a \
+     name.",
         }),
         hint: "Look for a bit at which the lines of two names meet. Type one of them, and press Remove.",
         why: "A bit does not know how many names need it. Clearing it for one name hides all the others.",
     },
     Challenge {
         key: "one-percent",
+        title: "Size a filter",
         ask: "Size a filter for 1,000 names. Set Bits per name and Hashes, so that at most 1 % false positives are \
               expected in 1,250 bytes.",
         task: Task {
@@ -188,6 +175,10 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 30,
         },
+        goal_texts: &[
+            "At most 1 % false positives are expected",
+            "The filter needs at most 1,250 bytes",
+        ],
         guess: None,
         hint: "A byte has 8 bits. The best number of hashes is about 0.7 times the bits per name. \
                The tab Play has a calculator below the picture.",
@@ -196,28 +187,30 @@ const CHALLENGES: &[Challenge] = &[
     },
 ];
 
-pub const ANSWERS: &[(&str, &str)] = &[(
-    "hide",
-    "A sign-up only turns bits to 1, so the bits of a taken name stay 1. A full filter is useless, but never hides a \
-     name.",
-)];
+pub(super) const TESTED: &[Tested] = &[
+    Tested {
+        law: NEVER_FREE,
+        by: &[Remembered(|machine| {
+            let frame = kernel::World::<super::BloomFilter>::frame(machine, machine.now());
+            frame.is_some_and(|frame| frame.state.tally.0.replies > frame.state.tally.0.free)
+        })],
+    },
+    Tested { law: NEVER_TAKEN, by: &[Seen(FALSE_POSITIVE)] },
+];
 
-pub const SCENARIO: Scenario =
-    Scenario::new("names writers filled visitors", &[Work::Count(REPLIES)]);
-
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "bits",
-    tested_by: &[
-        (
-            NEVER_FREE,
-            &[Remembered(|machine| {
-                let frame = kernel::World::<super::BloomFilter>::frame(machine, machine.now());
-                frame.is_some_and(|frame| frame.state.tally.0.replies > frame.state.tally.0.free)
-            })],
-        ),
-        (NEVER_TAKEN, &[Seen(FALSE_POSITIVE)]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Your own name",
+        "A name is removed",
+        "A filter that is too full",
+        "Too many hashes",
+        "One cache line",
+        "A counter wraps",
+        "Two writers race",
+        "Trusting the filter",
     ],
+    scenario: Scenario::new("names writers filled visitors", &[Work::Count(REPLIES)]),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {
@@ -231,7 +224,7 @@ pub const GUIDE: Guide = Guide {
         say: "The shared counter knows that another name still needs it, so it stays above 0.",
         offer: "Try it without counters",
         without: Stop::new(
-            &[From("filled=on&seed=fbb2e1"), InjectedFault, Judged(NEVER_FREE)],
+            &[From("filled=on&seed=fbb2e1"), InjectFault, Judged(NEVER_FREE)],
             Law(NEVER_FREE),
             "A plain bit is cleared for both names, and bob is called free.",
         ),

@@ -1,9 +1,9 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::Coverage;
+use lab_kit::check::{BudgetName, Coverage};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["rows", "page"],
-    workload: &[("user actions", "user action")],
+    budgets: &[BudgetName::work("user actions", "user action")],
     ..Coverage::NONE
 };

@@ -55,7 +55,8 @@ kernel::params! {
             "buffer pool", "pages";
         /// How a full page is split. The last page of a level can be split at its right edge, as in PostgreSQL. Or a
         /// page shares its rows until its neighbours are full too, as in SQLite.
-        major split: u32 = 1, Range::Choice(&["middle", "edge", "shared"]), "split";
+        major split: u32 = 1, Range::Choice(&["middle", "edge", "shared"]), "split",
+            labels: &["in the middle", "at the right edge", "share with neighbours"];
         /// Rows arrive out of order: each time, any one of so many waiting rows arrives next. With
         /// 1 they arrive in order.
         major late: u32 = 1, Range::Log(1, 64), "reorder window", "rows";
@@ -75,7 +76,7 @@ kernel::params! {
         /// keys make it larger.
         minor index: bool = 0, Range::Switch, "secondary index";
         /// No row comes by itself. The picture is one small tree with your keys.
-        minor by_hand: bool = 0, Range::Switch, "one tree, by hand";
+        hidden by_hand: bool = 0, Range::Switch, "one tree, by hand";
     }
 }
 

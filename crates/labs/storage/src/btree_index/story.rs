@@ -2,11 +2,12 @@
 
 use super::lesson;
 use super::properties::{EDGE, FOUND, READ};
-use lab_kit::guide::Evidence::Seen;
-use lab_kit::guide::Go::{Do, From, InjectedFault, Reaches, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Do, From, InjectFault, Reaches, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::Seen;
+use lab_kit::play::Tested;
 
 const THOUSAND: &str = "four-keys&rows=1000&batch=20";
 
@@ -107,25 +108,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Random lookups",
-        "A rebuild",
-        "Splits in the middle",
-        "A secondary index",
-        "How much memory is enough",
-        "Every order of eight rows",
-    ],
-    &[
-        ("No disk", &[]),
-        ("Pack the pages", &["The pages of random keys are at least 95 % full"]),
-        ("Late rows", &["The pages of sequential keys are at least 80 % full"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "no-disk",
+        title: "No disk",
         ask: "Insert 1,000 rows without reading any page from disk, even under random keys. \
               Change one parameter.",
         task: Task {
@@ -135,11 +121,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 100,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Each pool holds only eight pages. Do 1,000 rows with sequential keys read more \
                   than ten pages from disk?",
             scene: "four-keys&rows=1000&batch=20&pool=8",
             yes: Goal::AtLeast("auto_reads", 0.011),
+            why: "Sequential keys use only the path from the root to the last leaf. These few pages stay in \
+         memory, even in a pool of eight.",
         }),
         hint: "How many pages does the tree of UUIDv4 have at the end?",
         why: "A random key may need any page, so the whole tree must fit in memory. Ascending \
@@ -147,6 +136,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "pack-the-pages",
+        title: "Pack the pages",
         ask: "Random keys leave their pages about 70 % full. With one action, make them at least \
               95 % full at the end.",
         task: Task {
@@ -156,6 +146,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 100,
         },
+        goal_texts: &["The pages of random keys are at least 95 % full"],
         guess: None,
         hint: "Sorted rows fill pages. Random rows that come afterwards split them again.",
         why: "Rows that are written in the order of their keys fill page after page. So sort a \
@@ -163,6 +154,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "late-rows",
+        title: "Late rows",
         ask: "Rows arrive a little out of order, and sequential keys leave their pages half empty. \
               Change one parameter to fill them to 80 %.",
         task: Task {
@@ -172,6 +164,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 150,
         },
+        goal_texts: &["The pages of sequential keys are at least 80 % full"],
         guess: None,
         hint: "A late row belongs on a page that was just left behind. Is there room for it?",
         why: "A little free space takes the late rows without a split. So aiming at 90 % gives \
@@ -189,7 +182,7 @@ const SAFEGUARDS: &[Safeguard] = &[Safeguard {
             From("four-keys"),
             Reaches("uuid4_pages", 30.0),
             Skip,
-            InjectedFault,
+            InjectFault,
             Reaches("uuid4_reads", 0.2),
         ],
         Look::Figure("uuid4_reads"),
@@ -197,24 +190,31 @@ const SAFEGUARDS: &[Safeguard] = &[Safeguard {
     ),
 }];
 
-pub(super) const SCENARIO: Scenario = Scenario::new(
-    "row late rows rate batch workers",
-    &[Work::State("rows made", |machine| {
-        Some(kernel::World::<super::IndexPages>::frame(machine, machine.now())?.state.next)
-    })],
-);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: FOUND, by: &[Seen("A page is split")] },
+    Tested { law: EDGE, by: &[Seen("A page is split")] },
+    Tested {
+        law: "No buffer pool exceeds its capacity",
+        by: &[Seen(READ), Seen("A changed page is written to make room")],
+    },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "one-tree",
-    param: "pool",
-    tested_by: &[
-        (FOUND, &[Seen("A page is split")]),
-        (EDGE, &[Seen("A page is split")]),
-        (
-            "No buffer pool exceeds its capacity",
-            &[Seen(READ), Seen("A changed page is written to make room")],
-        ),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Random lookups",
+        "A rebuild",
+        "Splits in the middle",
+        "A secondary index",
+        "How much memory is enough",
+        "Every order of eight rows",
     ],
+    scenario: Scenario::new(
+        "row late rows rate batch workers",
+        &[Work::State("rows made", |machine| {
+            Some(kernel::World::<super::IndexPages>::frame(machine, machine.now())?.state.next)
+        })],
+    ),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

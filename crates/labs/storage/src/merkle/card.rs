@@ -2,25 +2,26 @@
 
 use super::lesson;
 use super::lesson::sources::{CASSANDRA, DYNAMO};
-use super::model::{Action, FOUND, Merkle, Mistake, Params, REPAIRED, SOUND, State, THRIFTY};
+use super::model::{FOUND, Merkle, Mistake, Params, REPAIRED, SOUND, State, THRIFTY};
 use super::story::GUIDE;
-use kernel::Param;
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
-use lab_kit::guide::{Guide, Usage};
 use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 use std::borrow::Cow;
 
 lab_kit::presets! { Params::PARAMS;
+    ["Finding differences"]
     "million", "One key in a million", "seed=1", "Each level halves the range. After 41 hashes, one key is left.";
+    "by-hand", "Change a key, then compare", "keys=8&by-hand=on&seed=1", "Two replicas have the same eight keys, so all their hashes are equal. Change key 5 at A, and watch which hashes change.";
     "small", "Sixteen keys", "keys=16&seed=1", "The whole tree is in view. Press a value to change it.";
     "anywhere", "Ten anywhere", "keys=32768&missed=10&seed=1", "The paths part near the root, so each key needs its own descent.";
     "neighbours", "Ten neighbours", "keys=32768&missed=10&neighbours=on&seed=1", "Neighbouring keys share nearly their whole path.";
+
+    ["Costs and mistakes"]
     "everything", "Everything differs", "keys=16&missed=16&seed=1", "No range is ruled out. A plain copy would be cheaper.";
     "big-leaves", "Big leaves", "depth=15&seed=1", "The tree is 32 times smaller. One missed write costs 32 keys.";
     "xor", "Hashes without keys", "keys=16&missed=3&mistake=xor&seed=1", "The hashes leave out the keys. Two equal changes get the same hash, and cancel under XOR.";
-    "by-hand", "Change a key, then compare", "keys=8&by-hand=on&seed=1", "Two replicas have the same eight keys, so all their hashes are equal. Change key 5 at A, and watch which hashes change.";
 }
 
 const RANDOM: &str = "It needs missed writes at random keys, and trees without a mistake.";
@@ -117,57 +118,41 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for Merkle {
-    const CARD: Card = Card {
-        slug: "merkle",
-        title: lesson::TITLE,
-        question: "How do two replicas find what differs without sending everything?",
-        chapter: crate::TITLE,
-        injected_fault: "Flips a bit on the disk of replica B",
-        check: Some("Does a repair find every key that changes, whenever it changes?"),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "merkle",
+            title: lesson::TITLE,
+            question: "How do two replicas find what differs without sending everything?",
+            chapter: crate::TITLE,
+            check: Some("Does a repair find every key that changes, whenever it changes?"),
+            picture: "A Merkle tree halves the range until one key is left.",
+            ..Card::NONE
+        },
+        params: Params::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "eight keys, with one missed write at the start",
+                preset: None,
+                params: &[("keys", 8), ("missed", 1)],
+                budgets: &[],
+                measure: "keys",
+            }),
+            coverage: super::coverage::COVERAGE,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec { formulas: FORMULAS, ..MeasureSpec::NONE },
+        ..Spec::NONE
     };
-    const PICTURE: &'static str = "A Merkle tree halves the range until one key is left.";
-    const PARAMS: &'static [Param] = Params::PARAMS;
-    const EDITED_PARAMS: usize = 1;
-    const CHOICES: &[(&str, &[&str])] =
-        &[("mistake", &["none", "XOR without keys", "cached tree"])];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Finding differences", &["by-hand", "small", "million", "anywhere", "neighbours"]),
-        ("Costs and mistakes", &["everything", "big-leaves", "xor"]),
-    ];
-    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
-        "few-hashes",
-        "Twice the keys need one more level, and a level costs two hashes. A thousand times the keys \
-         need ten more levels: 41 hashes in all.",
-    )];
-    const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const SCENARIO: lab_kit::guide::Scenario = super::story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("flip a bit on replica B", "Does the next repair find the key?");
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&["compare|write "]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const FORMULAS: &'static [Formula] = FORMULAS;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const SMALL: Option<Small> = Some(Small {
-        parts: "eight keys, with one missed write at the start",
-        preset: None,
-        params: &[("keys", 8), ("missed", 1)],
-        budgets: &[],
-        measure: "keys",
-    });
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Ok(Merkle::new(params))
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        let bits = kernel::Fingerprint::of(&state.entries);
-        Some(Action::Flip { key: kernel::rng::below(bits, self.params.keys.into()) as u32 })
     }
 
     fn speed(&self) -> Option<f64> {

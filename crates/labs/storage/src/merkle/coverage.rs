@@ -1,11 +1,13 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["keys", "missed"],
-    workload: &[("writes", "write")],
-    faults: &[("flipped bits", "flipped bit")],
+    budgets: &[
+        BudgetName::work("writes", "write"),
+        BudgetName::fault("flipped bits", "flipped bit"),
+    ],
     mistakes: &[
         Mistake::new("mistake=xor", "none", "Hashes leave out the key, and are combined by XOR."),
         Mistake::new(

@@ -24,11 +24,12 @@ kernel::params! {
         major children: u32 = 0, Choice(&["2", "4", "8", "16"]), "Branching factor";
         /// If hashes leave out the keys, equal changes cancel under XOR. A cached tree follows
         /// writes, and never reads the disk again.
-        major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "XOR without keys", "cached tree"];
         /// Whether the missed writes go to neighbouring keys.
         minor neighbours: bool = 0, Switch, "Neighbouring keys";
         /// The replicas have eight keys, and begin equal. A repair begins when you compare them.
-        minor by_hand: bool = 0, Switch, "Compare by hand";
+        hidden by_hand: bool = 0, Switch, "Compare by hand";
     }
 }
 

@@ -3,22 +3,33 @@
 use super::model::{Action, Entry, Event, Fact, Merkle, State};
 use kernel::{Aside, Cx, Machine, Model, Span, Tone};
 use lab_kit::measure::numbers::{counted, list, things};
-use lab_kit::steps::{Extended, Extension, Field, Outcome, Script, Second, Steps, extended, facts};
+use lab_kit::play::{
+    AnyDriver, Extended, Extension, Field, Outcome, Play, Script, Typed, extended, facts,
+};
 
 /// The values of the keys. With so few, every hash can be read.
 const VALUES: [u32; 8] = [20, 35, 41, 57, 62, 76, 83, 94];
 const KEYS: u32 = VALUES.len() as u32;
 const COMPARE: &str = "compare";
 
-pub const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("small"),
+    param: "missed",
+    by_hand_params: &["mistake", "depth", "children"],
+    driver: Some(AnyDriver::of::<Extended<ByHand>>()),
+    buttons: &["compare|write "],
     fields: &[Field {
         label: "Your key",
         example: "5",
+        typed: Typed::Numbers,
         buttons: &[("Change this key at A", change)],
     }],
-    second: Some(Second::of::<Extended<ByHand>>()),
-    script: Some("small"),
-    ..Steps::new(outcome, fault, "overlooked")
+    outcome,
+    fault,
+    question: "overlooked",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 /// Two equal replicas, whose repair begins only when the user compares them.
@@ -33,8 +44,6 @@ impl Extension for ByHand {
     type Lab = Merkle;
     /// The comparison.
     type Action = ();
-
-    const PARAMS: &'static [&'static str] = &["mistake", "depth", "children"];
 
     fn build(params: &[i64]) -> Result<Merkle, String> {
         Ok(Merkle::with_keys(params, Some(KEYS)))
@@ -105,6 +114,9 @@ pub fn change_of(fact: &Fact) -> Option<(u32, bool)> {
 }
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let (frame, _) = extended::<ByHand>(script.machine())?;
     let latest = facts(&frame).find_map(change_of).map_or(0, |(key, _)| key);
@@ -114,6 +126,11 @@ fn fault(script: &mut Script) -> Option<String> {
     script.act(&Action::Flip { key }.text())?;
     script.act(COMPARE)?;
     Some("Flip a bit on B’s disk".to_owned())
+}
+
+fn plain_fault(lab: &Merkle, state: &State) -> Option<Action> {
+    let bits = kernel::Fingerprint::of(&state.entries);
+    Some(Action::Flip { key: kernel::rng::below(bits, lab.params.keys.into()) as u32 })
 }
 
 /// “key 5”, “keys 2 and 5”.

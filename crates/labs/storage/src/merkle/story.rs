@@ -2,13 +2,14 @@
 
 use super::lesson;
 use super::model::{FOUND, REPAIRED, SOUND, THRIFTY};
-use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{self, Do, From, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::Goal::{AtLeast, AtMost, Break, Keep};
 use lab_kit::guide::Look::{Figure, Law, Stage};
 use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::Seen;
+use lab_kit::play::Tested;
 
 const SENT: Go = Said("A sends");
 
@@ -85,23 +86,10 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Scattered differences",
-        "Neighbouring differences",
-        "Hashes without keys",
-        "Your own two files",
-    ],
-    &[
-        ("Few hashes", &["At most 35 hashes are compared", "At most 10 keys are sent"]),
-        ("Hide a write", &[]),
-        ("Far apart", &["The hashes need at most 8 round trips", "At most 60 hashes are compared"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "few-hashes",
+        title: "Few hashes",
         ask: "Repair one key in a million with at most 35 hashes, and send at most 10 keys.",
         task: Task {
             from: "million",
@@ -110,16 +98,20 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 60,
         },
+        goal_texts: &["At most 35 hashes are compared", "At most 10 keys are sent"],
         guess: Some(Guess {
             ask: "One key in a thousand costs 21 hashes. Does one key in a million cost at least 100?",
             scene: "million",
             yes: AtLeast("hashes", 100.0),
+            why: "Twice the keys need one more level, and a level costs two hashes. A thousand times the keys \
+         need ten more levels: 41 hashes in all.",
         }),
         hint: "Each level less saves two hashes, and doubles the keys in a leaf.",
         why: "At depth 17, the descent takes 35 hashes, and a leaf has 8 keys.",
     },
     Challenge {
         key: "hide-a-write",
+        title: "Hide a write",
         ask: "These trees hash values without their keys, and combine the hashes by XOR. With at most two writes, make the repair miss a difference.",
         task: Task {
             from: "small&mistake=xor",
@@ -128,12 +120,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 80,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Pause the run. Write two different keys before the next repair begins.",
         why: "Both keys have the same value, so the same hash. A number XOR itself is zero, as if nothing had changed. Hashing the key too prevents this.",
     },
     Challenge {
         key: "far-apart",
+        title: "Far apart",
         ask: "The replicas are far apart. Send only the key that differs, after at most 8 round trips and 60 hashes.",
         task: Task {
             from: "big-leaves",
@@ -142,18 +136,27 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 60,
         },
+        goal_texts: &["The hashes need at most 8 round trips", "At most 60 hashes are compared"],
         guess: None,
         hint: "First give each key its own leaf. Then raise the branching factor.",
         why: "Eight children halve the range three times in one round trip. Sixteen would cost 81 hashes.",
     },
 ];
 
-pub const SCENARIO: Scenario = Scenario::new("missed keys neighbours", &[Work::Seen(REPAIRED)]);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: SOUND, by: &[Seen("Equal hashes rule a range out")] },
+    Tested { law: THRIFTY, by: &[Seen(REPAIRED)] },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "missed",
-    tested_by: &[(SOUND, &[Seen("Equal hashes rule a range out")]), (THRIFTY, &[Seen(REPAIRED)])],
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Scattered differences",
+        "Neighbouring differences",
+        "Hashes without keys",
+        "Your own two files",
+    ],
+    scenario: Scenario::new("missed keys neighbours", &[Work::Seen(REPAIRED)]),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

@@ -2,56 +2,61 @@
 
 use super::collection::Collection;
 use super::lesson::sources::{EXPLAIN, EXPLAIN_6, NEAR_REAL_TIME, RANK_BM25};
-use super::messages::{Action, named};
+use super::messages::named;
 use super::model::{Focus, FullTextSearch, State};
 use super::params::Settings;
 use super::properties::*;
 use super::{lesson, story};
-use kernel::Param;
 use kernel::sweep::Length;
-use lab_kit::check::{Coverage, Mean, Mistake, Printed, Small, Trial};
-use lab_kit::guide::{Guide, Scenario, Usage};
+use lab_kit::check::{BudgetName, Coverage, Mean, Mistake, Price, Printed, Small, Trial};
 use lab_kit::measure::Formula;
 use lab_kit::measure::numbers::counted;
-use lab_kit::{Card, Data, Lab, Lesson, Preset, Source};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Source, Spec};
 use std::borrow::Cow;
 
 lab_kit::presets! { Settings::PARAMS;
+    ["Finding and ranking"]
     "menu", "Six dishes", "seed=1",
         "Words move into lists, and a query walks two of them. Press a part of the query to change it.";
+    "by-hand", "Your own search", "by-hand=on&seed=1",
+        "Six texts are in the index: each word lists the texts that have it. Search for Thai soup, or add a text of your own.";
     "phrase", "A phrase", "operator=phrase", "The lists keep positions, so a query can ask for words side by side.";
     "noodles", "Noodle or noodles", "seed=1", "The query “noodle” misses “noodles”, unless Analyzer is set to “stemmed”.",
         &[(1, 0, "ask noodle AND soup")];
     "ranking", "Ranking by BM25", "operator=or", "Five texts match. Rare words and short texts score higher.";
     "stuffed", "Keyword stuffing", "texts=stuffed",
         "One text says “soup” 100 times. It wins a plain count, and loses under BM25.";
+
+    ["An index that changes"]
     "segments", "Buffer and segments", "refresh=3500&segments=2",
         "A new text is found only after the next refresh. Press × to delete a text.";
     "changing", "Texts come and go", "texts=changing&refresh=5000&segments=3&seed=1",
         "Refreshes add segments. Merges join them, and drop deleted texts.";
+
+    ["Mistakes"]
     "raw-query", "The query is not analyzed", "mistake=raw-query",
         "The index has “thai”, and the query looks up “Thai”.";
     "forgetful", "Deleted texts come back", "texts=changing&refresh=5000&segments=2&writes=14&mistake=merge-forgets-marks&seed=1",
         "A merge copies the texts without their delete marks.";
     "common-word", "A word in most texts", "operator=or&mistake=negative-idf",
         "The original idf is negative for “soup”, which is in four of six texts.";
+
+    ["Published examples"]
     "plays", "Brutus and Caesar", "texts=plays", "The textbook’s query: Brutus and Caesar, but not Calpurnia.";
     "london", "Windy London", "texts=london&operator=or&ranking=rank-bm25&k1=150",
         "The example of the Python library rank_bm25.";
     "explain", "Elasticsearch’s example", "texts=explain&operator=or",
         "These texts have the word counts of the examples in Elasticsearch’s manual.";
-    "by-hand", "Your own search", "by-hand=on&seed=1",
-        "Six texts are in the index: each word lists the texts that have it. Search for Thai soup, or add a text of your own.";
 }
 
 const COVERAGE: Coverage = Coverage {
     size: &["writes"],
-    workload: &[
-        ("new texts", "new text"),
-        ("deletes", "delete"),
-        ("further queries", "further query"),
+    budgets: &[
+        BudgetName::work("new texts", "new text"),
+        BudgetName::work("deletes", "delete"),
+        BudgetName::work("further queries", "further query"),
+        BudgetName::fault("stuffed texts", "stuffed text"),
     ],
-    faults: &[("stuffed texts", "stuffed text")],
     mistakes: &[
         Mistake::new(
             "mistake=raw-query",
@@ -159,86 +164,51 @@ fn cursors(model: &FullTextSearch, state: &State) -> Option<String> {
 }
 
 impl Lab for FullTextSearch {
-    const CARD: Card = Card {
-        slug: "search",
-        title: lesson::TITLE,
-        question: "How does a search find texts without reading them, and why does one rank first?",
-        chapter: crate::TITLE,
-        injected_fault: "Writes a text that says one word 100 times",
-        check: Some(
-            "Does a query find the right texts, in every order of writes, deletes and merges?",
-        ),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "search",
+            title: lesson::TITLE,
+            question: "How does a search find texts without reading them, and why does one rank first?",
+            chapter: crate::TITLE,
+            check: Some(
+                "Does a query find the right texts, in every order of writes, deletes and merges?",
+            ),
+            picture: "Words move from texts into lists, and a query walks two lists.",
+            ..Card::NONE
+        },
+        params: Settings::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: story::GUIDE,
+        practice: story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "the first two texts, with a buffer and its refreshes",
+                preset: None,
+                params: &[("writes", 2), ("refresh", 2_000)],
+                budgets: &[],
+                measure: "writes",
+            }),
+            coverage: COVERAGE,
+            prices: &[Price {
+                situation: NOT_YET,
+                text: "A query misses a new text until the next refresh.",
+            }],
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::steps(2_000),
+            formulas: FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PICTURE: &'static str = "Words move from texts into lists, and a query walks two lists.";
-    const PARAMS: &'static [Param] = Settings::PARAMS;
-    const EDITED_PARAMS: usize = 1;
-    const CHOICES: &[(&str, &[&str])] = &[
-        (
-            "texts",
-            &[
-                "a menu",
-                "a stuffed menu",
-                "a changing menu",
-                "Shakespeare’s plays",
-                "windy London",
-                "Elasticsearch’s example",
-            ],
-        ),
-        ("operator", &["AND", "OR", "NOT", "phrase"]),
-        (
-            "ranking",
-            &["BM25", "count of matches", "Lucene", "SQLite FTS5", "the library rank_bm25"],
-        ),
-        ("words", &["as written", "lower case", "stemmed"]),
-        (
-            "mistake",
-            &[
-                "none",
-                "query is not analyzed",
-                "positions are ignored",
-                "merge forgets deletions",
-                "negative idf",
-            ],
-        ),
-    ];
-    const ZEROS: &[(&str, &str)] = &[("refresh", "a refresh at each write")];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Finding and ranking", &["by-hand", "menu", "phrase", "noodles", "ranking", "stuffed"]),
-        ("An index that changes", &["segments", "changing"]),
-        ("Mistakes", &["raw-query", "forgetful", "common-word"]),
-        ("Published examples", &["plays", "london", "explain"]),
-    ];
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const GUIDE: Guide = story::GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = story::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = story::ANSWERS;
-    const SCENARIO: Scenario = story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("repeat one word 100 times", "Does that text rank first?");
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&[]));
-    const PLAY: lab_kit::guide::Play = story::PLAY;
-    const COVERAGE: Coverage = COVERAGE;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const FORMULAS: &'static [Formula] = FORMULAS;
-    const MEASURE: Length = Length::steps(2_000);
-    const SMALL: Option<Small> = Some(Small {
-        parts: "the first two texts, with a buffer and its refreshes",
-        preset: None,
-        params: &[("writes", 2), ("refresh", 2_000)],
-        budgets: &[],
-        measure: "writes",
-    });
-    const PRICES: &'static [(&'static str, &'static str)] =
-        &[(NOT_YET, "A query misses a new text until the next refresh.")];
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Settings::try_read(params).map(|settings| FullTextSearch { settings })
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        state.has_room().then_some(Action::Stuff)
     }
 
     fn speed(&self) -> Option<f64> {

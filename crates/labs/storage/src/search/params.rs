@@ -41,15 +41,21 @@ kernel::params! {
     #[derive(Clone, Debug, PartialEq)]
     pub struct Settings {
         /// The texts that the run writes. The changing menu also deletes texts. The last three are published examples.
-        major texts: Collection = 0, Collection::RANGE, "Texts";
+        major texts: Collection = 0, Collection::RANGE, "Texts",
+            labels: &["a menu", "a stuffed menu", "a changing menu", "Shakespeare’s plays", "windy London",
+                "Elasticsearch’s example"];
         /// What the first query asks for: both words, either word, the first without the second, or both side by side.
-        major operator: Operator = 0, Operator::RANGE, "Operator";
+        major operator: Operator = 0, Operator::RANGE, "Operator",
+            labels: &["AND", "OR", "NOT", "phrase"];
         /// What orders the hits: BM25 as in Elasticsearch, a plain count of matches, or the BM25 of another product.
-        major ranking: Scoring = 0, Scoring::RANGE, "Ranking";
+        major ranking: Scoring = 0, Scoring::RANGE, "Ranking",
+            labels: &["BM25", "count of matches", "Lucene", "SQLite FTS5", "the library rank_bm25"];
         /// What the analyzer does to each word. Stemming also cuts off English endings.
-        major words: Words = Words::LowerCase as i64, Words::RANGE, "Analyzer";
+        major words: Words = Words::LowerCase as i64, Words::RANGE, "Analyzer",
+            labels: &["as written", "lower case", "stemmed"];
         /// How often the buffer of new texts becomes a segment that queries see. At 0, each write does that at once.
-        major refresh: Span = 0, Linear(0, 10_000), "Refresh interval", "ms";
+        major refresh: Span = 0, Linear(0, 10_000), "Refresh interval", "ms",
+            zero: "a refresh at each write";
         /// How many segments may stay. With more, the two neighbours with the fewest live texts are merged.
         minor segments: u8 = 1, Linear(1, 4), "Segments at most";
         /// How much the repeats of a word count in BM25, in hundredths. At 0, one match is as good as many.
@@ -59,9 +65,11 @@ kernel::params! {
         /// How many of the texts the run writes by itself, at most.
         minor writes: u8 = 30, Linear(1, 80), "Writes at most";
         /// A rule that the search engine leaves out.
-        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "query is not analyzed", "positions are ignored", "merge forgets deletions",
+                "negative idf"];
         /// The first texts are in the index from the start, and only you write and search.
-        minor by_hand: bool = 0, Switch, "By hand";
+        hidden by_hand: bool = 0, Switch, "By hand";
     }
 }
 

@@ -8,16 +8,32 @@ use super::params::Scoring;
 use super::query::{self, check_query, check_text};
 use kernel::{Machine, Tone};
 use lab_kit::measure::numbers::{counted, list};
-use lab_kit::steps::{Field, Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Field, Outcome, Play, Script, Typed, facts, frame};
 use text_index::{Ascii, DocId, Form};
 
-pub const STEPS: Steps = Steps {
-    fields: &[
-        Field { label: "Your query", example: "Thai soup", buttons: &[("Search", search)] },
-        Field { label: "Your text", example: "green curry", buttons: &[("Add text", add)] },
-    ],
+pub const PLAY: Play = Play {
+    preset: "by-hand",
     script: Some("menu"),
-    ..Steps::new(outcome, fault, "stuffing")
+    param: "ranking",
+    fields: &[
+        Field {
+            label: "Your query",
+            example: "Thai soup",
+            typed: Typed::Text,
+            buttons: &[("Search", search)],
+        },
+        Field {
+            label: "Your text",
+            example: "green curry",
+            typed: Typed::Text,
+            buttons: &[("Add text", add)],
+        },
+    ],
+    outcome,
+    fault,
+    question: "stuffing",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 fn search(query: &str) -> Result<String, String> {

@@ -5,15 +5,14 @@ use super::properties::{
     DISAGREE, DROPPED, FOUND, MATCH_HELPS, MERGE_IS_NEUTRAL, SAME_AS_READING, SATURATES,
     STAYS_DELETED, STUFFED_WINS,
 };
-use lab_kit::guide::Evidence::{Marked, Seen};
-use lab_kit::guide::Go::{
-    self, Do, From, InjectedFault, Judged, Main, Rest, Said, Skip, Tab, Touch,
-};
+use lab_kit::guide::Go::{self, Do, From, InjectFault, Judged, Main, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::Goal::{AtLeast, Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Marked, Seen};
+use lab_kit::play::Tested;
 
 const ALL_WRITTEN: Go = Said("text 6 is written");
 const RANKED: Go = Said("ranks first");
@@ -121,8 +120,83 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
+const CHALLENGES: &[Challenge] = &[
+    Challenge {
+        key: "noodles",
+        title: "Find both soups",
+        ask: "A guest searches for noodle AND soup. Change one parameter so that the query finds both noodle soups.",
+        task: Task {
+            from: "noodles",
+            goals: &[AtLeast("hits", 2.0), Keep(SAME_AS_READING)],
+            may: &["words=", "ranking=", "refresh="],
+            moves: 1,
+            steps: 40,
+        },
+        goal_texts: &["The query finds at least 2 texts"],
+        guess: Some(Guess {
+            ask: "The index has lower-case words. Does “noodle” also find “Soup with Thai noodles”?",
+            scene: "noodles",
+            yes: AtLeast("hits", 2.0),
+            why: "A query looks up whole words. “noodle” and “noodles” have two different lists.",
+        }),
+        hint: "Press “Index” in the picture, and look for two lists that should be one.",
+        why: "Stemming cuts both words to “noodl”, in the texts and in the query. They share one list.",
+    },
+    Challenge {
+        key: "spam",
+        title: "Let the spam win",
+        ask: "Text 7 says “soup” 100 times. Change one parameter of BM25 so that it ranks first.",
+        task: Task {
+            from: "stuffed",
+            goals: &[See(STUFFED_WINS)],
+            may: &["k1=", "b="],
+            moves: 1,
+            steps: 40,
+        },
+        goal_texts: &[],
+        guess: Some(Guess {
+            ask: "Repeats count more with a higher k₁. Does text 7 win when k₁ is 3 instead of 1.2?",
+            scene: "stuffed&k1=300",
+            yes: See(STUFFED_WINS),
+            why: "A higher k₁ also gives more weight to length. The short texts gain too, and stay ahead.",
+        }),
+        hint: "Text 7 is 101 words long, so its one “Thai” adds almost nothing.",
+        why: "With a small b, length hardly counts. Text 7 gets almost full credit for “Thai”, and double for “soup”.",
+    },
+    Challenge {
+        key: "comeback",
+        title: "A deleted text returns",
+        ask: "This engine has a mistake in its merge. Delete a text, and make the query find it again.",
+        task: Task {
+            from: "menu&mistake=merge-forgets-marks&writes=3",
+            goals: &[Break(STAYS_DELETED)],
+            may: &["delete", "merge", "write"],
+            moves: 3,
+            steps: 40,
+        },
+        goal_texts: &[],
+        guess: None,
+        hint: "Wait until text 3 is a hit. Press its ×, and then merge.",
+        why: "A delete leaves the entries in the lists, and only sets a mark. The merge copied the entries without it.",
+    },
+];
+
+const COUNTED: Stop = Stop::new(
+    &[From("menu&ranking=count"), Rest, Skip, InjectFault, Judged(SATURATES)],
+    Law(SATURATES),
+    "A plain count gives the stuffed text 101 points, and each honest text 2.",
+);
+
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: SAME_AS_READING, by: &[Seen(FOUND)] },
+    Tested { law: STAYS_DELETED, by: &[Seen(DROPPED), Marked("gets a delete mark")] },
+    Tested { law: MERGE_IS_NEUTRAL, by: &[Marked("a merge of")] },
+    Tested { law: MATCH_HELPS, by: &[Seen(FOUND)] },
+    Tested { law: SATURATES, by: &[Seen(DISAGREE), Seen(STUFFED_WINS)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
         "AND, OR and NOT",
         "Brutus and Caesar",
         "A query keeps its capital",
@@ -132,93 +206,11 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "A published score",
         "Refreshing less often",
     ],
-    &[
-        ("Find both soups", &["The query finds at least 2 texts"]),
-        ("Let the spam win", &[]),
-        ("A deleted text returns", &[]),
-    ],
-);
-
-const CHALLENGES: &[Challenge] = &[
-    Challenge {
-        key: "noodles",
-        ask: "A guest searches for noodle AND soup. Change one parameter so that the query finds both noodle soups.",
-        task: Task {
-            from: "noodles",
-            goals: &[AtLeast("hits", 2.0), Keep(SAME_AS_READING)],
-            may: &["words=", "ranking=", "refresh="],
-            moves: 1,
-            steps: 40,
-        },
-        guess: Some(Guess {
-            ask: "The index has lower-case words. Does “noodle” also find “Soup with Thai noodles”?",
-            scene: "noodles",
-            yes: AtLeast("hits", 2.0),
-        }),
-        hint: "Press “Index” in the picture, and look for two lists that should be one.",
-        why: "Stemming cuts both words to “noodl”, in the texts and in the query. They share one list.",
-    },
-    Challenge {
-        key: "spam",
-        ask: "Text 7 says “soup” 100 times. Change one parameter of BM25 so that it ranks first.",
-        task: Task {
-            from: "stuffed",
-            goals: &[See(STUFFED_WINS)],
-            may: &["k1=", "b="],
-            moves: 1,
-            steps: 40,
-        },
-        guess: Some(Guess {
-            ask: "Repeats count more with a higher k₁. Does text 7 win when k₁ is 3 instead of 1.2?",
-            scene: "stuffed&k1=300",
-            yes: See(STUFFED_WINS),
-        }),
-        hint: "Text 7 is 101 words long, so its one “Thai” adds almost nothing.",
-        why: "With a small b, length hardly counts. Text 7 gets almost full credit for “Thai”, and double for “soup”.",
-    },
-    Challenge {
-        key: "comeback",
-        ask: "This engine has a mistake in its merge. Delete a text, and make the query find it again.",
-        task: Task {
-            from: "menu&mistake=merge-forgets-marks&writes=3",
-            goals: &[Break(STAYS_DELETED)],
-            may: &["delete", "merge", "write"],
-            moves: 3,
-            steps: 40,
-        },
-        guess: None,
-        hint: "Wait until text 3 is a hit. Press its ×, and then merge.",
-        why: "A delete leaves the entries in the lists, and only sets a mark. The merge copied the entries without it.",
-    },
-];
-
-pub const ANSWERS: &[(&str, &str)] = &[
-    ("noodles", "A query looks up whole words. “noodle” and “noodles” have two different lists."),
-    (
-        "spam",
-        "A higher k₁ also gives more weight to length. The short texts gain too, and stay ahead.",
+    scenario: Scenario::new(
+        "texts operator writes by-hand",
+        &[Work::Count("written"), Work::Seen(FOUND)],
     ),
-];
-
-pub const SCENARIO: Scenario =
-    Scenario::new("texts operator writes by-hand", &[Work::Count("written"), Work::Seen(FOUND)]);
-
-const COUNTED: Stop = Stop::new(
-    &[From("menu&ranking=count"), Rest, Skip, InjectedFault, Judged(SATURATES)],
-    Law(SATURATES),
-    "A plain count gives the stuffed text 101 points, and each honest text 2.",
-);
-
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "ranking",
-    tested_by: &[
-        (SAME_AS_READING, &[Seen(FOUND)]),
-        (STAYS_DELETED, &[Seen(DROPPED), Marked("gets a delete mark")]),
-        (MERGE_IS_NEUTRAL, &[Marked("a merge of")]),
-        (MATCH_HELPS, &[Seen(FOUND)]),
-        (SATURATES, &[Seen(DISAGREE), Seen(STUFFED_WINS)]),
-    ],
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

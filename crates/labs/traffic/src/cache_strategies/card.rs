@@ -1,22 +1,23 @@
 //! Card, presets, mistakes and trials.
 
-use super::messages::{Action, Key};
+use super::messages::Key;
 use super::params::{CacheStrategies, Settings, Workload};
 use super::properties::*;
 use super::state::State;
 use super::{grids, lesson, metrics, story};
 use kernel::sweep::Length;
-use kernel::{Param, Span, Time};
-use lab_kit::check::grid::Grid;
-use lab_kit::check::tally::Tally;
-use lab_kit::check::{Coverage, Mean, Mistake, Small, Trial};
-use lab_kit::guide::{Guide, Scenario, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use kernel::{Span, Time};
+use lab_kit::check::{BudgetName, Coverage, Mean, Mistake, Small, Trial};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { Settings::PARAMS;
+    ["Strategies"]
     "cache-aside", "Cache-aside", "seed=1",
         "The application fills the cache on a miss, and deletes the key after a write.";
+    "price", "Read and write a price", "workload=prices&seed=1",
+        "The database has the price of tea, and the cache is empty. Read tea twice: which read needs the database?";
+    "aside-with-leases", "Cache-aside with leases", "protection=lease&seed=1",
+        "The application fills the cache on a miss, and deletes the key after a write. A lease keeps late values out.";
     "read-through", "Read-through", "strategy=read-through", "The reader asks only the cache, which fetches on a miss.";
     "write-through", "Write-through", "strategy=write-through",
         "The cache writes the database before it acknowledges.";
@@ -27,6 +28,8 @@ lab_kit::presets! { Settings::PARAMS;
     "refresh-ahead", "Refresh-ahead",
         "strategy=refresh-ahead&protection=single-flight&workload=traffic&ttl=10&fetch=3000&seed=4",
         "A hit in the second half of the TTL fetches the key again, so only the first reads miss.";
+
+    ["Requests that overlap"]
     "race", "Stale for ever", "workload=race", "A write overtakes a slow fetch. The stale value stays in the cache.";
     "lease", "A lease", "workload=race&protection=lease",
         "The delete cancels the lease, so the cache refuses the stale value.";
@@ -34,6 +37,8 @@ lab_kit::presets! { Settings::PARAMS;
         "A popular key expires. Every read fetches it until the first fetch is back.";
     "single-flight", "Single flight", "protection=single-flight&workload=traffic&ttl=10&fetch=3000&seed=4",
         "One read fetches, and the others wait for its value.";
+
+    ["Capacity and crashes"]
     "eviction", "Eviction", "workload=four-keys&keys=4",
         "A fourth key needs one of three slots. LRU, FIFO and LFU each evict another key.";
     "hit-ratio", "Hit ratio", "protection=single-flight&workload=traffic&keys=100&slots=12&fetch=200&seed=1",
@@ -44,12 +49,10 @@ lab_kit::presets! { Settings::PARAMS;
     "write-back-load", "Write-back under load",
         "strategy=write-back&protection=lease&workload=traffic&writes=50&seed=1",
         "Five writes a second wait up to 4 s for their flush. A crash loses ten on average.";
+
+    ["From the literature"]
     "lamport", "Lamport’s cache", "workload=manual&fetch=4000&processors=2&seed=1",
         "Two processors keep their caches equal. On Check, “Check my run from Play” counts the published 5,196 states.";
-    "aside-with-leases", "Cache-aside with leases", "protection=lease&seed=1",
-        "The application fills the cache on a miss, and deletes the key after a write. A lease keeps late values out.";
-    "price", "Read and write a price", "workload=prices&seed=1",
-        "The database has the price of tea, and the cache is empty. Read tea twice: which read needs the database?";
 }
 
 const SMALL: Small = Small {
@@ -63,10 +66,9 @@ const SMALL: Small = Small {
 const LEASED: &str = "protection=lease";
 
 const COVERAGE: Coverage = Coverage {
-    size: &["keys", "caches"],
-    workload: &[("reads", "read"), ("writes", "write")],
-    faults: &[("crashes", "crash")],
-    mistakes: &[
+size: &["keys", "caches"],
+budgets: &[BudgetName::work("reads", "read"), BudgetName::work("writes", "write"), BudgetName::fault("crashes", "crash")],
+mistakes: &[
         Mistake::new(
             "mistake=delete-first&strategy=cache-aside|read-through|refresh-ahead&ttl=0&processors=0",
             "none",
@@ -118,7 +120,7 @@ const COVERAGE: Coverage = Coverage {
             .needs("ttl=3")
             .breaks(ONE_FETCH),
     ],
-    ..Coverage::NONE
+..Coverage::NONE
 };
 
 const ONE_EACH: &str = "reads=1&writes=1";
@@ -163,87 +165,43 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for CacheStrategies {
-    const CARD: Card = Card {
-        slug: "cache-strategies",
-        title: lesson::TITLE,
-        question: "Does a write go to the cache or the database first, and what can go wrong?",
-        chapter: crate::TITLE,
-        injected_fault: "Crashes a cache",
-        check: Some("Can a few reads, writes and a crash leave the cache wrong, or lose a write?"),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "cache-strategies",
+            title: lesson::TITLE,
+            question: "Does a write go to the cache or the database first, and what can go wrong?",
+            chapter: crate::TITLE,
+            check: Some(
+                "Can a few reads, writes and a crash leave the cache wrong, or lose a write?",
+            ),
+            picture: "A reader and a writer leave a stale value in the cache.",
+            ..Card::NONE
+        },
+        params: Settings::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: story::GUIDE,
+        practice: story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(SMALL),
+            coverage: COVERAGE,
+            grids: grids::GRIDS,
+            tallies: grids::TALLIES,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::after(Span::secs(20), Span::secs(280), 100_000),
+            formulas: metrics::FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PICTURE: &'static str = "A reader and a writer leave a stale value in the cache.";
-    const PARAMS: &'static [Param] = Settings::PARAMS;
-    const CHOICES: &[(&str, &[&str])] = &[
-        ("protection", &["none", "single flight", "lease"]),
-        (
-            "workload",
-            &[
-                "by hand",
-                "reads and writes in turn",
-                "a write races a read",
-                "only writes",
-                "four keys",
-                "endless traffic",
-                "by hand, with prices",
-            ],
-        ),
-        (
-            "mistake",
-            &[
-                "none",
-                "delete before the write",
-                "set instead of delete",
-                "no delete",
-                "TTL counts from arrival",
-            ],
-        ),
-        ("eviction", &["LRU", "FIFO", "LFU"]),
-    ];
-    const ZEROS: &[(&str, &str)] = &[("ttl", "no TTL")];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        (
-            "Strategies",
-            &[
-                "price",
-                "aside-with-leases",
-                "cache-aside",
-                "read-through",
-                "write-through",
-                "write-back",
-                "write-around",
-                "refresh-ahead",
-            ],
-        ),
-        ("Requests that overlap", &["race", "lease", "stampede", "single-flight"]),
-        ("Capacity and crashes", &["eviction", "hit-ratio", "ring", "write-back-load"]),
-        ("From the literature", &["lamport"]),
-    ];
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const GUIDE: Guide = story::GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = story::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = story::ANSWERS;
-    const SCENARIO: Scenario = story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) = ("crash the cache", "Is any write lost?");
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&["read tea", "write tea"]));
-    const PLAY: lab_kit::guide::Play = story::PLAY;
-    const SMALL: Option<Small> = Some(SMALL);
-    const COVERAGE: Coverage = COVERAGE;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const GRIDS: &'static [Grid] = grids::GRIDS;
-    const TALLIES: &'static [Tally] = grids::TALLIES;
-    const FORMULAS: &'static [Formula] = metrics::FORMULAS;
-    const MEASURE: Length = Length::after(Span::secs(20), Span::secs(280), 100_000);
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Settings::try_read(params).map(CacheStrategies::new)
-    }
-
-    /// The cache of the most popular key.
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        let cache = self.owner(state, Key(0)) as u8 + 1;
-        state.lamport.is_none().then_some(Action::Crash { cache })
     }
 
     fn speed(&self) -> Option<f64> {

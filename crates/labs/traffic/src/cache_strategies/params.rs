@@ -52,19 +52,24 @@ kernel::params! {
         major strategy: Strategy = 0, Strategy::RANGE, "Strategy";
         /// Single flight is request coalescing: one miss fetches while the others wait. A lease also refuses a value
         /// that a write overtook.
-        major protection: Protection = 0, Protection::RANGE, "Protection";
+        major protection: Protection = 0, Protection::RANGE, "Protection",
+            labels: &["none", "single flight", "lease"];
         /// The requests that come by themselves: none, a short script, or endless traffic.
-        major workload: Workload = 1, Workload::RANGE, "Workload";
+        major workload: Workload = 1, Workload::RANGE, "Workload",
+            labels: &["by hand", "reads and writes in turn", "a write races a read", "only writes", "four keys",
+                "endless traffic", "by hand, with prices"];
         /// The time after which an entry expires, counted from the start of its fetch or write. At 0, it never does.
-        major ttl: u64 = 0, Linear(0, 60), "TTL", "s";
+        major ttl: u64 = 0, Linear(0, 60), "TTL", "s", zero: "no TTL";
         /// A rule that is broken. The first three apply where writers delete: cache-aside, read-through, refresh-ahead.
-        major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "delete before the write", "set instead of delete", "no delete",
+                "TTL counts from arrival"];
         /// How many keys there are. In traffic, the key of rank r is requested in proportion to 1 / r.
         minor keys: u32 = 1, Log(1, 100), "Keys";
         /// How many slots each cache has. A slot holds one entry.
         minor slots: u32 = 3, Log(1, 100), "Capacity";
         /// The entry that a full cache evicts: least recently used, first in, or least frequently used.
-        minor eviction: Eviction = 0, Eviction::RANGE, "Eviction";
+        minor eviction: Eviction = 0, Eviction::RANGE, "Eviction", labels: &["LRU", "FIFO", "LFU"];
         /// How many caches share the keys on a hash ring.
         minor caches: u8 = 1, Linear(1, 4), "Caches";
         /// The requests a second in traffic.

@@ -4,19 +4,28 @@
 use super::messages::{Action, Fact, Key};
 use super::params::CacheStrategies;
 use super::prices::{EXAMPLE, PRICE_MAX, TEA};
+use super::state::State;
 use crate::caching::{Protection, Strategy};
 use kernel::{Frame, Machine, Model, Tone};
-use lab_kit::steps::{Field, Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Field, Outcome, Play, Script, Typed, facts, frame};
 
-pub(super) const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "price",
+    script: Some("aside-with-leases"),
+    param: "strategy",
+    buttons: &["read tea", "write tea"],
     fields: &[Field {
         label: "New price of tea, in $",
         example: "5",
+        typed: Typed::Number,
         buttons: &[("Write the price", write)],
     }],
     fields_first: false,
-    script: Some("aside-with-leases"),
-    ..Steps::new(outcome, fault, "stale")
+    outcome,
+    fault,
+    question: "stale",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 fn write(typed: &str) -> Result<String, String> {
@@ -27,6 +36,9 @@ fn write(typed: &str) -> Result<String, String> {
 
 /// The write comes while the old price is on its way from the database to the cache.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let frame = script.frame::<CacheStrategies>()?;
     let latest = frame.state.log.0.prices.last();
@@ -49,6 +61,12 @@ fn fault(script: &mut Script) -> Option<String> {
     }
     let start = if is_cached { "Evict tea, then let" } else { "Let" };
     Some(format!("{start} a write overtake a read"))
+}
+
+/// The cache of the most popular key.
+fn plain_fault(lab: &CacheStrategies, state: &State) -> Option<Action> {
+    let cache = lab.owner(state, Key(0)) as u8 + 1;
+    state.lamport.is_none().then_some(Action::Crash { cache })
 }
 
 /// The version that the cache serves, where the database has a newer one.

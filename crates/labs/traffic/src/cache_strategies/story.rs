@@ -3,15 +3,16 @@
 use super::lesson;
 use super::params::CacheStrategies;
 use super::properties::{AGREES, COHERENT, FRESH, HIT, KEPT, ONE_FETCH, SHARED, WAITS};
-use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{
-    self, Clock, Do, Fire, From, InjectedFault, Reaches, Rest, Said, Skip, Tab, Touch,
+    self, Clock, Do, Fire, From, InjectFault, Reaches, Rest, Said, Skip, Tab, Touch,
 };
 use lab_kit::guide::Goal::{AtMost, Break, Keep};
 use lab_kit::guide::Look::{Law, Stage};
 use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 use lab_kit::until;
 
 /// A problem and its fix play by the same clock, so that a slow step is seen to be slow.
@@ -51,7 +52,7 @@ const STORY: &[Stop] = &[
          acknowledges. Both now have v2.",
     ),
     Stop::new(
-        &[From("write-back"), Said("v4 is acknowledged"), Touch(&GESTURE), InjectedFault],
+        &[From("write-back"), Said("v4 is acknowledged"), Touch(&GESTURE), InjectFault],
         Stage,
         "Write-back is faster: the cache acknowledges at once, and writes the database later. It crashes before \
          that. Three acknowledged writes are lost.",
@@ -106,7 +107,7 @@ pub const TRIES: &[Stop] = &[
         "Watch LRU evict jam to make room for ham. Then set Eviction to FIFO: tea goes. With LFU, egg goes.",
     ),
     Stop::new(
-        &[From("ring"), Reaches("answered", 400.0), Skip, InjectedFault],
+        &[From("ring"), Reaches("answered", 400.0), Skip, InjectFault],
         Stage,
         "Four caches stand on a ring, and one dies. Watch its keys: only they move, and miss.",
     ),
@@ -134,27 +135,10 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Read-through",
-        "Write-around",
-        "Refresh-ahead",
-        "Eviction",
-        "One of four caches dies",
-        "Two writers set the cache",
-        "What write-back risks",
-        "Lamport’s cache",
-    ],
-    &[
-        ("Make it stale", &[]),
-        ("Stop the stampede", &["There are at most 45 misses"]),
-        ("Beat the lease", &[]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "make-it-stale",
+        title: "Make it stale",
         ask: "Leave a stale value in the cache, with one read and one write of tea.",
         task: Task {
             from: "workload=manual",
@@ -163,16 +147,19 @@ const CHALLENGES: &[Challenge] = &[
             moves: 6,
             steps: 12,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "A write overtakes a slow fetch. Does single flight keep the stale value out of the cache?",
             scene: "race&protection=single-flight",
             yes: Keep(AGREES),
+            why: "Single flight only limits the number of fetches. The one fetch can still be overtaken by a write.",
         }),
         hint: "Read first. Write just after the database has answered, while v1 is on its way to the cache.",
         why: "The delete found nothing to delete. The stale value came after it, and nothing removes it.",
     },
     Challenge {
         key: "no-more-misses",
+        title: "Stop the stampede",
         ask: "Tea expires again and again. Allow one fetch at a time, and at most 45 misses in the whole run.",
         task: Task {
             from: "stampede",
@@ -181,12 +168,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 300,
         },
+        goal_texts: &["There are at most 45 misses"],
         guess: None,
         hint: "Single flight saves fetches, but its readers still miss. Fetch before the key expires.",
         why: "Single flight protects the empty cache at the start. After that, refresh-ahead renews tea in time.",
     },
     Challenge {
         key: "beat-the-lease",
+        title: "Beat the lease",
         ask: "This cache has leases, but the writer deletes before it writes. Leave a stale value in the cache. \
               Pause, and press a travelling step to let it arrive first.",
         task: Task {
@@ -196,37 +185,42 @@ const CHALLENGES: &[Challenge] = &[
             moves: 6,
             steps: 12,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Write, then read. Let the read reach the database before the write does.",
         why: "The reader got its lease after the delete, so nothing cancelled it. The delete must come last.",
     },
 ];
 
-pub const ANSWERS: &[(&str, &str)] = &[(
-    "make-it-stale",
-    "Single flight only limits the number of fetches. The one fetch can still be overtaken by a write.",
-)];
-
-pub const SCENARIO: Scenario = Scenario::new(
-    "workload keys rate writes arrivals fetch processors",
-    &[Work::Count("answered")],
-);
-
 const LOSS: Stop = Stop::new(
-    &[From("write-back"), Said("v4 is acknowledged"), InjectedFault],
+    &[From("write-back"), Said("v4 is acknowledged"), InjectFault],
     Law(KEPT),
     "The write-back cache crashes before its flush. Three acknowledged writes are lost.",
 );
 
-pub(super) const PLAY: Play = Play {
-    preset: "price",
-    param: "strategy",
-    tested_by: &[
-        (KEPT, &[Counted("crashes", 1)]),
-        (ONE_FETCH, &[Seen(WAITS)]),
-        (FRESH, &[Seen(HIT)]),
-        (COHERENT, &[Seen(SHARED)]),
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: KEPT, by: &[Counted("crashes", 1)] },
+    Tested { law: ONE_FETCH, by: &[Seen(WAITS)] },
+    Tested { law: FRESH, by: &[Seen(HIT)] },
+    Tested { law: COHERENT, by: &[Seen(SHARED)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Read-through",
+        "Write-around",
+        "Refresh-ahead",
+        "Eviction",
+        "One of four caches dies",
+        "Two writers set the cache",
+        "What write-back risks",
+        "Lamport’s cache",
     ],
+    scenario: Scenario::new(
+        "workload keys rate writes arrivals fetch processors",
+        &[Work::Count("answered")],
+    ),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

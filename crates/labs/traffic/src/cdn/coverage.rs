@@ -1,18 +1,16 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["edges", "machines", "objects"],
-    workload: &[
-        ("requests", "request"),
-        ("new versions", "new version"),
-        ("purges", "purge"),
-        ("crowds and crawlers", "crowd or crawler"),
-    ],
-    faults: &[
-        ("edges and machines that stop", "edge or machine that stops"),
-        ("slow links, origin failures", "slow link or origin failure"),
+    budgets: &[
+        BudgetName::work("requests", "request"),
+        BudgetName::work("new versions", "new version"),
+        BudgetName::work("purges", "purge"),
+        BudgetName::work("crowds and crawlers", "crowd or crawler"),
+        BudgetName::fault("edges and machines that stop", "edge or machine that stops"),
+        BudgetName::fault("slow links, origin failures", "slow link or origin failure"),
     ],
     mistakes: &[
         Mistake::new("mistake=vary", "none", "A cache ignores that a page varies by language."),

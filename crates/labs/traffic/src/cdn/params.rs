@@ -37,13 +37,16 @@ kernel::params! {
         /// (FIFO), what was used least (LFU), or what two newer policies think will not be asked
         /// for again.
         major eviction: u32 = 0, Range::Choice(&["lru", "fifo", "lfu", "s3-fifo", "w-tinylfu"]),
-            "eviction";
+            "eviction", labels: &["LRU", "FIFO", "LFU", "S3-FIFO", "W-TinyLFU"];
         /// Time to live, or max-age: how long a cache serves a picture without asking the origin. Pages
         /// change more often and have a quarter of that, though at least a second.
         major lifetime: u32 = 60, Range::Log(1, 86_400), "TTL", "s";
         /// A rule that the caches break. Vary says that a page depends on the reader’s language, and Authorization
         /// that it is one user’s account. The two mistakes that share give away an account that was never fresh.
-        major mistake: u8 = 0, Range::Choice(MISTAKES), "mistake";
+        major mistake: u8 = 0, Range::Choice(MISTAKES), "mistake",
+            labels: &["none", "ignores Vary", "ignores Authorization", "stores a purged response",
+                "purges edges first", "TTL from arrival", "refreshes for each reader",
+                "shares with waiting readers", "shares when origin is down"];
         /// One more cache, before the origin, which all edges ask for what they do not have.
         minor shield: bool = 0, Range::Switch, "origin shield";
         /// For how long after its TTL a copy is still served while the cache asks the origin
@@ -71,9 +74,11 @@ kernel::params! {
             "popularity";
         /// How many requests people send. At 0 nobody asks by themselves, and you can make Ada and
         /// Raj ask.
-        minor requests: u32 = 200, Range::Linear(0, 500), "requests", "a second";
+        minor requests: u32 = 200, Range::Linear(0, 500), "requests", "a second",
+            zero: "requests only by hand";
         /// The mean time between two changes at the origin; 0 for none.
-        minor changes: u32 = 0, Range::Linear(0, 600), "changes every", "s";
+        minor changes: u32 = 0, Range::Linear(0, 600), "changes every", "s",
+            zero: "changes only by hand";
         /// How many requests the origin serves at the same time, 15 ms each. Other requests wait for
         /// their turn. When 50 wait, further ones get no response. With “requests” at 0 there is no
         /// limit.

@@ -4,11 +4,21 @@ use super::action::Action;
 use super::fact::{Delivery, Fact};
 use super::messages::{CacheOutcome, Endpoint, Event};
 use super::model::Cdn;
+use super::state::{Health, State};
 use super::words::{self, ms, object, person, site};
 use kernel::{Frame, Machine, Tone};
-use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
-pub(super) const STEPS: Steps = Steps::new(outcome, fault, "old");
+pub const PLAY: Play = Play {
+    preset: "ask",
+    param: "edges",
+    buttons: &["ask 1 1", "ask 4 1", "publish 1"],
+    outcome,
+    fault,
+    question: "old",
+    tested: super::story::TESTED,
+    ..Play::NONE
+};
 
 fn deliveries<'a>(frame: &Frame<'a, Cdn>) -> impl Iterator<Item = &'a Delivery> + use<'a> {
     facts(frame)
@@ -16,6 +26,9 @@ fn deliveries<'a>(frame: &Frame<'a, Cdn>) -> impl Iterator<Item = &'a Delivery> 
 }
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let frame = script.frame::<Cdn>()?;
     let (who, wanted) =
@@ -29,6 +42,13 @@ fn fault(script: &mut Script) -> Option<String> {
     script.act(&crash.write())?;
     script.act(&Action::Ask(who, wanted).write())?;
     Some(label)
+}
+
+fn plain_fault(lab: &Cdn, state: &State) -> Option<Action> {
+    let up = (0..lab.edges).filter(|edge| state.site(*edge).is_up);
+    let busiest = up.max_by_key(|edge| state.notes.0.served[usize::from(*edge)].all);
+    let origin = (state.origin != Health::Down).then_some(Action::Down);
+    busiest.map(Action::Kill).or(origin)
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

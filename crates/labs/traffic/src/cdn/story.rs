@@ -2,14 +2,14 @@
 
 use super::lesson;
 use super::properties::{CACHED, COLLAPSED, LANGUAGE, NOT_TOO_OLD, ONE_FETCH, PRIVATE, PURGED};
-use lab_kit::guide::Evidence::{Remembered, Seen};
 use lab_kit::guide::Go::{
     self, Clock, Do, Events, From, Judged, Reaches, Rest, Said, Skip, Tab, Touch,
 };
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Usage,
-    Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Remembered, Seen};
+use lab_kit::play::Tested;
 
 const WRONG_COPY: Stop = Stop::new(
     &[From("purge-race"), Judged(PURGED)],
@@ -130,25 +130,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "An edge stops",
-        "A thundering herd",
-        "A scan empties the cache",
-        "A machine of an edge stops",
-        "The origin stops",
-        "More capacity, more hits",
-    ],
-    &[
-        ("The wrong language", &[]),
-        ("Spare the origin", &["The origin gets at most 65 requests"]),
-        ("Outrun the purge", &[]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "wrong-language",
+        title: "The wrong language",
         ask: "This edge keeps one copy of each object for everybody. Ada speaks English and Raj \
               French. Make one of them get the wrong language.",
         task: Task {
@@ -158,6 +143,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 50,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Pictures are the same in every language. Pages are not.",
         why: "The first reader’s page was served to the second. The header Vary tells a cache to \
@@ -165,6 +151,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "spare-the-origin",
+        title: "Spare the origin",
         ask: "Six empty edges send the origin 113 requests in two seconds. Change one parameter to \
               bring that down to 65.",
         task: Task {
@@ -174,10 +161,13 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 1_500,
         },
+        goal_texts: &["The origin gets at most 65 requests"],
         guess: Some(Guess {
             ask: "Six empty edges send the origin 113 requests in two seconds. Does six times the capacity halve that?",
             scene: "six-edges&room=18000",
             yes: Goal::AtMost("loads", 56.0),
+            why: "Most of these requests are an edge’s first for an object. An empty edge must fetch each \
+         object once, however large its capacity.",
         }),
         hint: "Every edge has to fetch each object once, however large the edge is.",
         why: "A shield is one more cache between the edges and the origin. Six misses for an \
@@ -185,6 +175,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "outrun-the-purge",
+        title: "Outrun the purge",
         ask: "A new version is out, but the old picture is still on its way to the edge. This \
               edge keeps whatever arrives. Make Ada see the old picture after a purge.",
         task: Task {
@@ -194,6 +185,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 50,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Purge at once, so that the purge overtakes the picture. Ask again when all \
                messages have arrived.",
@@ -218,34 +210,37 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
 ];
 
-pub(super) const SCENARIO: Scenario =
-    Scenario::new("objects zipf requests changes edges=0", &[Work::Count("served")]);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: NOT_TOO_OLD, by: &[Seen(CACHED)] },
+    Tested {
+        law: PRIVATE,
+        by: &[Remembered(|machine| {
+            let frame = kernel::World::<super::Cdn>::frame(machine, machine.now());
+            frame.is_some_and(|frame| frame.state.notes.0.has_account)
+        })],
+    },
+    Tested {
+        law: LANGUAGE,
+        by: &[Remembered(|machine| {
+            let frame = kernel::World::<super::Cdn>::frame(machine, machine.now());
+            frame.is_some_and(|frame| frame.state.notes.0.has_page)
+        })],
+    },
+    Tested { law: ONE_FETCH, by: &[Seen(COLLAPSED)] },
+    Tested { law: PURGED, by: &[Seen("A purged object is requested again")] },
+];
 
-pub(super) const USAGE: Usage =
-    super::play::STEPS.with(Usage::of(&["ask 1 1", "ask 4 1", "publish 1"]));
-
-pub(super) const PLAY: Play = Play {
-    preset: "ask",
-    param: "edges",
-    tested_by: &[
-        (NOT_TOO_OLD, &[Seen(CACHED)]),
-        (
-            PRIVATE,
-            &[Remembered(|machine| {
-                let frame = kernel::World::<super::Cdn>::frame(machine, machine.now());
-                frame.is_some_and(|frame| frame.state.notes.0.has_account)
-            })],
-        ),
-        (
-            LANGUAGE,
-            &[Remembered(|machine| {
-                let frame = kernel::World::<super::Cdn>::frame(machine, machine.now());
-                frame.is_some_and(|frame| frame.state.notes.0.has_page)
-            })],
-        ),
-        (ONE_FETCH, &[Seen(COLLAPSED)]),
-        (PURGED, &[Seen("A purged object is requested again")]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "An edge stops",
+        "A thundering herd",
+        "A scan empties the cache",
+        "A machine of an edge stops",
+        "The origin stops",
+        "More capacity, more hits",
     ],
+    scenario: Scenario::new("objects zipf requests changes edges=0", &[Work::Count("served")]),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

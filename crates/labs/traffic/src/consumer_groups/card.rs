@@ -2,34 +2,37 @@
 
 use super::formulas::{COUNTS, FORMULAS, PUBLISHED};
 use super::lesson;
-use super::messages::Action;
 use super::params::ConsumerGroups;
 use super::properties::{ADDED, AGAIN, ENDS, IDLE, KEPT, ORDERED, SECOND, TAKEN_OVER};
-use super::state::{Activity, State};
-use super::story::{ANSWERS, GUIDE, PLAY, PRACTICE, SCENARIO};
+use super::state::State;
+use super::story::GUIDE;
+use kernel::Span;
 use kernel::sweep::Length;
-use kernel::{Param, Span};
 use lab_kit::check::Trial::{self, Breaks, Broken, Formulas, Proved, Shows};
-use lab_kit::check::{Counter, Coverage, Mistake, Small};
-use lab_kit::guide::{Guide, Play, Practice, Scenario, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::question::Questions;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use lab_kit::check::{BudgetName, Coverage, Mistake, Price, Small};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 /// The time for which a run is measured.
 pub(super) const MEASURED: Span = Span::secs(1_500);
 
 lab_kit::presets! { ConsumerGroups::PARAMS;
+    ["Groups"]
     "two-consumers", "Two consumers share a topic", "seed=1",
         "C1 reads two partitions, and C2 the third. Each commit moves the group’s offset, and deletes nothing.";
+
+    ["By hand"]
     "publish", "Publish with your own key", "interval=0&seed=1",
         "Kafka’s hash of your key picks a partition. Press “Publish”, then add consumers or a second group.";
+
+    ["Groups"]
     "fourth", "A fourth consumer", "consumers=3&seed=1",
         "C4 joins a group that reads three partitions. After the rebalance, C4 is idle.",
         &[(6, 2_350_000, "join billing")];
     "two-groups", "A second group", "seed=1",
         "The group audit starts at offset 0, and catches up. It takes no message away from billing.",
         &[(16, 6_450_000, "subscribe")];
+
+    ["Crashes and order"]
     "crash", "A crash before the commit", "seed=1",
         "C2 processes ann #1, and crashes. After the session timeout, C1 processes that message again.",
         &[(4, 1_950_000, "crash 2")];
@@ -39,6 +42,8 @@ lab_kit::presets! { ConsumerGroups::PARAMS;
     "grow", "One more partition", "mistake=no-drain&partitions=2&keys=1&interval=400&messages=7&seed=1",
         "With a third partition, the key ann moves from partition 0 to 2. New messages overtake old ones.",
         &[(9, 2_400_000, "grow")];
+
+    ["Lag"]
     "load", "Random load", "consumers=3&traffic=random&keys=12&interval=500&work=1200&wire=0&messages=5000&seed=1",
         "Three consumers are busy 80 % of the time. Their lag comes and goes.";
     "hot-key", "A hot key",
@@ -52,7 +57,11 @@ lab_kit::presets! { ConsumerGroups::PARAMS;
 
 const COVERAGE: Coverage = Coverage {
     size: &["consumers", "partitions", "messages", "keys"],
-    faults: &[("crashes", "crash"), ("joins", "join"), ("added partitions", "added partition")],
+    budgets: &[
+        BudgetName::fault("crashes", "crash"),
+        BudgetName::fault("joins", "join"),
+        BudgetName::fault("added partitions", "added partition"),
+    ],
     mistakes: &[
         Mistake::new(
             "mistake=commit-first",
@@ -86,81 +95,67 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for ConsumerGroups {
-    const CARD: Card = Card {
-        slug: "consumer-groups",
-        title: lesson::TITLE,
-        question: "How do consumers share a topic, and what if one crashes?",
-        chapter: crate::TITLE,
-        injected_fault: "Crashes a consumer",
-        check: Some(
-            "With fixed partitions, is every message processed despite a crash, and each key in order?",
-        ),
-    };
-    const PICTURE: &'static str =
-        "Three logs, a group’s offset in each, and the consumers that share them";
-    const PARAMS: &'static [Param] = ConsumerGroups::PARAMS;
-    const CHOICES: &[(&str, &[&str])] =
-        &[("mistake", &["none", "commit before the work", "new partition despite lag"])];
-    const ZEROS: &[(&str, &str)] = &[("interval", "messages only by hand"), ("hot", "no hot key")];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("By hand", &["publish"]),
-        ("Groups", &["two-consumers", "fourth", "two-groups"]),
-        ("Crashes and order", &["crash", "commit-first", "grow"]),
-        ("Lag", &["load", "hot-key", "outage"]),
-    ];
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: Questions = super::questions::QUESTIONS;
-    const COVERAGE: Coverage = COVERAGE;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: Practice = PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
-    const SCENARIO: Scenario = SCENARIO;
-    const PLAY: Play = PLAY;
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&["join billing", "subscribe"]));
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("crash a busy consumer", "Is its message still processed?");
-    const FIRST_TRY_AFTER: Option<&'static str> = Some("processes");
-    const TRIALS: &'static [Trial] = TRIALS;
-    const COUNTS: &'static [Counter] = COUNTS;
-    const PRICES: &'static [(&'static str, &'static str)] = &[
-        (AGAIN, "After a crash, a message can be processed twice. So the work must be idempotent."),
-        (
-            ADDED,
-            "An added partition keeps a key’s order only if the lag is 0 first, which Kafka does not enforce. \
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "consumer-groups",
+            title: lesson::TITLE,
+            question: "How do consumers share a topic, and what if one crashes?",
+            chapter: crate::TITLE,
+            check: Some(
+                "With fixed partitions, is every message processed despite a crash, and each key in order?",
+            ),
+            picture: "Three logs, a group’s offset in each, and the consumers that share them",
+            ..Card::NONE
+        },
+        params: ConsumerGroups::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "two consumers, two partitions, and three messages of two keys",
+                preset: None,
+                params: &[
+                    ("consumers", 2),
+                    ("partitions", 2),
+                    ("messages", 3),
+                    ("keys", 2),
+                    ("interval", 1_500),
+                    ("hot", 0),
+                    ("traffic", 0),
+                ],
+                budgets: &[],
+                measure: "messages",
+            }),
+            coverage: COVERAGE,
+            prices: &[
+                Price {
+                    situation: AGAIN,
+                    text: "After a crash, a message can be processed twice. So the work must be idempotent.",
+                },
+                Price {
+                    situation: ADDED,
+                    text: "An added partition keeps a key’s order only if the lag is 0 first, which Kafka does not enforce. \
              A replay or a new group can still read that key out of order.",
-        ),
-    ];
-    const SMALL: Option<Small> = Some(Small {
-        parts: "two consumers, two partitions, and three messages of two keys",
-        preset: None,
-        params: &[
-            ("consumers", 2),
-            ("partitions", 2),
-            ("messages", 3),
-            ("keys", 2),
-            ("interval", 1_500),
-            ("hot", 0),
-            ("traffic", 0),
-        ],
-        budgets: &[],
-        measure: "messages",
-    });
-    const MEASURE: Length = Length::after(Span::ZERO, MEASURED, 20_000);
-    const FORMULAS: &'static [Formula] = FORMULAS;
+                },
+            ],
+            trials: TRIALS,
+            counts: COUNTS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::after(Span::ZERO, MEASURED, 20_000),
+            formulas: FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
+    };
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         ConsumerGroups::try_read(params)
-    }
-
-    /// Prefers a consumer that has a message.
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        let consumers = || state.consumers.iter();
-        let busy = consumers().position(|own| {
-            matches!(own.activity, Activity::Processing(_) | Activity::Committing(_))
-        });
-        let at = busy.or_else(|| consumers().position(|own| own.is_running()))?;
-        Some(Action::Crash { consumer: at as u8 + 1 })
     }
 
     fn summary(&self, state: &State) -> String {

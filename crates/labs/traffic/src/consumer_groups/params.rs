@@ -41,15 +41,17 @@ kernel::params! {
         /// How many messages a consumer fetches at once, at most. It commits once for each batch.
         major batch: u32 = 1, Linear(1, 5), "Batch size";
         /// Leaves out one rule, to show why it is needed.
-        major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "commit before the work", "new partition despite lag"];
         /// The mean time between two messages of the producer. With 0, only you publish.
-        minor interval: Span = 1_500, Linear(0, 5_000), "Time between messages", "ms";
+        minor interval: Span = 1_500, Linear(0, 5_000), "Time between messages", "ms",
+            zero: "messages only by hand";
         /// How many messages the producer publishes.
         minor messages: u32 = 60, Log(1, 5_000), "Messages";
         /// How many customers there are. A message’s key is its customer.
         minor keys: u32 = 3, Linear(1, 12), "Keys";
         /// The share of all messages that go to the key ann, on top of its even share of the rest.
-        minor hot: u32 = 0, Linear(0, 100), "Hot key", "%";
+        minor hot: u32 = 0, Linear(0, 100), "Hot key", "%", zero: "no hot key";
         /// The mean time that a consumer needs to process one message.
         minor work: Span = 1_000, Log(10, 10_000), "Work time", "ms";
         /// Steady traffic has fixed times, and takes the keys in turn. Random traffic draws times and keys.

@@ -7,23 +7,36 @@ use super::params::ConsumerGroups;
 use super::state::{Activity, State};
 use kernel::{Machine, Tone};
 use lab_kit::measure::numbers::duration;
-use lab_kit::steps::{self, Field, Outcome, Script, Steps};
+use lab_kit::play::{self, Field, Outcome, Play, Script, Typed};
 
 type Frame<'a> = kernel::Frame<'a, ConsumerGroups>;
 
 const EXAMPLE: &str = "zoe";
 
-pub(super) const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "publish",
+    script: Some("two-consumers"),
+    param: "consumers",
+    buttons: &["join billing", "subscribe"],
     fields: &[
-        Field { label: "Your key", example: EXAMPLE, buttons: &[("Publish", publish)] },
+        Field {
+            label: "Your key",
+            example: EXAMPLE,
+            typed: Typed::Text,
+            buttons: &[("Publish", publish)],
+        },
         Field {
             label: "Offset for billing",
             example: "0",
+            typed: Typed::Number,
             buttons: &[("Replay from this offset", replay)],
         },
     ],
-    script: Some("two-consumers"),
-    ..Steps::new(outcome, fault, "lost")
+    outcome,
+    fault,
+    question: "lost",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 fn publish(text: &str) -> Result<String, String> {
@@ -38,6 +51,9 @@ fn replay(text: &str) -> Result<String, String> {
 
 /// Publishes with the latest key, and crashes that message's consumer between its work and its commit.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let mut moves = Vec::new();
     // Another consumer must be there to take over.
@@ -72,16 +88,25 @@ fn fault(script: &mut Script) -> Option<String> {
     Some(label)
 }
 
+/// Prefers a consumer that has a message.
+fn plain_fault(_: &ConsumerGroups, state: &State) -> Option<Action> {
+    let consumers = || state.consumers.iter();
+    let busy = consumers()
+        .position(|own| matches!(own.activity, Activity::Processing(_) | Activity::Committing(_)));
+    let at = busy.or_else(|| consumers().position(|own| own.is_running()))?;
+    Some(Action::Crash { consumer: at as u8 + 1 })
+}
+
 /// The newest message, with its partition and its offset.
 fn newest<'a>(frame: &Frame<'a>) -> Option<(&'a Message, u8, u32)> {
-    steps::facts(frame).find_map(|fact| match fact {
+    play::facts(frame).find_map(|fact| match fact {
         Fact::Appended { message, partition, offset } => Some((message, *partition, *offset)),
         _ => None,
     })
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
-    let frame = steps::frame::<ConsumerGroups>(machine)?;
+    let frame = play::frame::<ConsumerGroups>(machine)?;
     let (state, request) = (frame.state, frame.state.request.0.as_ref()?);
     if !frame.event_queue.is_empty() {
         return Some(under_way(&frame, request));
@@ -207,7 +232,7 @@ fn replayed(state: &State, group: GroupId, offset: u32) -> Outcome {
 fn crashed(frame: &Frame<'_>, consumer: u8) -> Outcome {
     let group = frame.state.consumer(consumer).group;
     let timeout = duration(frame.model.session.as_secs_f64());
-    let since = steps::facts(frame).take_while(|fact| **fact != Fact::Crashed { consumer });
+    let since = play::facts(frame).take_while(|fact| **fact != Fact::Crashed { consumer });
     let harm = since.filter_map(|fact| match fact {
         Fact::Skipped { message, committed, .. } => {
             let text = format!(

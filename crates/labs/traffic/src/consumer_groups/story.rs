@@ -2,12 +2,12 @@
 
 use super::lesson;
 use super::properties::{AGAIN, ENDS, KEPT, ORDERED, SECOND, TAKEN_OVER};
-use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Clock, Do, Events, From, Judged, Main, Reaches, Rest, Said, Skip, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Practice, Safeguard, Scenario, Stop, Task,
-    Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("C2"),
@@ -127,21 +127,13 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: Practice = Practice::new(
-    &["Replay from an offset", "One more partition", "A hot key", "A rebalance stops the group"],
-    &[
-        ("Three duplicates", &["At least 3 messages are processed again"]),
-        ("Keep up", &["The lag is never above 10 messages"]),
-        ("Out of order", &[]),
-    ],
-);
-
 /// Three consumers, who would need to be 3.6.
 const BEHIND: &str = "consumers=3&keys=12&interval=500&work=1800&wire=0&messages=200&seed=1";
 
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "duplicates",
+        title: "Three duplicates",
         ask: "These consumers commit once for a batch of up to three messages. Crash one consumer so that three \
               messages are processed twice.",
         task: Task {
@@ -151,12 +143,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &["At least 3 messages are processed again"],
         guess: None,
         hint: "Go step by step. Wait until C2 has processed a full batch, and has not committed it yet.",
         why: "The successor starts at the committed offset. So it repeats all the work since the last commit.",
     },
     Challenge {
         key: "keep-up",
+        title: "Keep up",
         ask: "The group falls further and further behind. Change up to two parameters so that its lag is never \
               above 10 messages.",
         task: Task {
@@ -166,16 +160,19 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 850,
         },
+        goal_texts: &["The lag is never above 10 messages"],
         guess: Some(Guess {
             ask: "The topic has three partitions, and enough work for 3.6 consumers. Can six consumers keep up?",
             scene: "consumers=6&keys=12&interval=500&work=1800&wire=0&messages=200&seed=1",
             yes: Goal::AtMost("peak_lag", 10.0),
+            why: "Three partitions keep only three consumers busy. The other three are idle.",
         }),
         hint: "How many consumers of one group can read at the same time?",
         why: "A partition has one reader in a group. So more consumers help only together with more partitions.",
     },
     Challenge {
         key: "overtake",
+        title: "Out of order",
         ask: "All messages have the key ann. Add a partition at such a moment that a message overtakes an earlier one.",
         task: Task {
             from: "mistake=no-drain&partitions=2&keys=1&interval=400&messages=7&seed=1",
@@ -184,27 +181,12 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 40,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Old messages must still wait in partition 0, and the producer must have more to publish.",
         why: "The hash is now taken modulo 3, so the key has messages in two partitions. Those have no common order.",
     },
 ];
-
-pub(super) const ANSWERS: &[(&str, &str)] =
-    &[("keep-up", "Three partitions keep only three consumers busy. The other three are idle.")];
-
-pub(super) const SCENARIO: Scenario =
-    Scenario::new("interval messages keys hot work traffic wire", &[Work::Count("processed")]);
-
-pub(super) const PLAY: Play = Play {
-    preset: "publish",
-    param: "consumers",
-    tested_by: &[
-        (KEPT, &[Seen(TAKEN_OVER)]),
-        (ORDERED, &[Seen(SECOND)]),
-        (ENDS, &[Counted("processed", 1)]),
-    ],
-};
 
 /// The shield of the systems that commit after the work.
 const fn commits_last(under: &'static str) -> Safeguard {
@@ -219,6 +201,26 @@ const fn commits_last(under: &'static str) -> Safeguard {
         ),
     }
 }
+
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: KEPT, by: &[Seen(TAKEN_OVER)] },
+    Tested { law: ORDERED, by: &[Seen(SECOND)] },
+    Tested { law: ENDS, by: &[Counted("processed", 1)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Replay from an offset",
+        "One more partition",
+        "A hot key",
+        "A rebalance stops the group",
+    ],
+    scenario: Scenario::new(
+        "interval messages keys hot work traffic wire",
+        &[Work::Count("processed")],
+    ),
+    ..Practice::NONE
+};
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,

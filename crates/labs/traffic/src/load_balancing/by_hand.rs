@@ -6,7 +6,7 @@ use super::params::LoadBalancing;
 use super::rules::State;
 use kernel::{Cx, Span};
 use lab_kit::Lab;
-use lab_kit::steps::Extension;
+use lab_kit::play::Extension;
 use std::ops::RangeInclusive;
 
 /// The number of requests in a series.
@@ -45,9 +45,6 @@ pub(super) fn ended(fact: &Fact) -> Option<(u32, u8)> {
 impl Extension for ByHand {
     type Lab = LoadBalancing;
     type Action = SendSeries;
-
-    const PARAMS: &'static [&'static str] =
-        &["policy", "speed", "mistake", "servers", "probe", "interval", "fall", "rise", "wire"];
 
     fn build(params: &[i64]) -> Result<LoadBalancing, String> {
         let model = LoadBalancing { load: 0, refresh: Span::ZERO, ..Lab::build(params, None)? };

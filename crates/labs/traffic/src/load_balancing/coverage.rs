@@ -1,11 +1,14 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, Mistake, PresetBudgets};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["servers", "clients"],
-    workload: &[("requests", "request")],
-    faults: &[("crashes", "crash"), ("failing servers", "failing server")],
+    budgets: &[
+        BudgetName::work("requests", "request"),
+        BudgetName::fault("crashes", "crash"),
+        BudgetName::fault("failing servers", "failing server"),
+    ],
     mistakes: &[
         Mistake::new(
             "mistake=no-second-try",
@@ -29,6 +32,9 @@ pub(super) const COVERAGE: Coverage = Coverage {
         )
         .needs("policy=round-robin"),
     ],
-    preset_budgets: &[("fails-fast", "failing=1"), ("old-counts", "requests=4&crashes=0")],
+    preset_budgets: &[
+        PresetBudgets { preset: "fails-fast", budgets: "failing=1" },
+        PresetBudgets { preset: "old-counts", budgets: "requests=4&crashes=0" },
+    ],
     ..Coverage::NONE
 };

@@ -50,20 +50,25 @@ kernel::params! {
     #[derive(Clone, Debug)]
     pub struct LoadBalancing {
         /// How the balancer chooses a server. Weights follow the servers’ speeds.
-        major policy: Policy = 0, Policy::RANGE, "Policy";
+        major policy: Policy = 0, Policy::RANGE, "Policy",
+            labels: POLICIES;
         /// How much of the capacity of all servers is asked for. At 0, you send each request.
-        major load: u64 = 70, Linear(0, 110), "Load", "%";
+        major load: u64 = 70, Linear(0, 110), "Load", "%",
+            zero: "requests only by hand";
         /// The speed of server 1. Every other server has 100 %, and needs 1 s for an average request.
         major speed: u16 = 100, Log(10, 1_000), "Speed of server 1", "%";
         /// How often the balancer learns how many connections are open. At 0, it always knows.
-        major refresh: Span = 0, Linear(0, 20_000), "Counts refresh every", "ms";
+        major refresh: Span = 0, Linear(0, 20_000), "Counts refresh every", "ms",
+            zero: "counts are always fresh";
         /// A rule that is left out. “Hash modulo servers” applies to IP hash, and “random instead of turns” to both
         /// kinds of round robin.
-        major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "no retry", "POSTs are resent", "hash modulo servers", "random instead of turns"];
         /// How many servers there are. More than six are drawn as columns.
         minor servers: u8 = 4, Log(2, 100), "Servers";
         /// What a health check tests: that the port is open, or that a request succeeds.
-        minor probe: Probe = 1, Probe::RANGE, "Health check";
+        minor probe: Probe = 1, Probe::RANGE, "Health check",
+            labels: &["none", "open port", "test request"];
         /// The time from one health check to the next.
         minor interval: Span = 2_000, Log(500, 30_000), "Health check interval", "ms";
         /// How many failed checks in a row take a server out.
@@ -83,11 +88,12 @@ kernel::params! {
         /// How long a message travels. The formulas assume 0.
         minor wire: Span = 300, Linear(0, 1_000), "Network delay", "ms";
         /// After how many requests the clients stop. At 0, they never stop.
-        minor requests: u32 = 0, Linear(0, 1_000), "Requests";
+        minor requests: u32 = 0, Linear(0, 1_000), "Requests",
+            zero: "requests without end";
         /// How requests are spread over time. A burst has ten requests on average.
         minor arrivals: Arrivals = 0, Arrivals::RANGE, "Arrivals";
         /// No client sends but you, and the picture shows what became of your latest requests.
-        minor by_hand: bool = 0, Switch, "by hand";
+        hidden by_hand: bool = 0, Switch, "by hand";
     }
 }
 

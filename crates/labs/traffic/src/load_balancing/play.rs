@@ -2,15 +2,25 @@
 
 use super::by_hand::{ByHand, ended};
 use super::messages::{Action, End, Event, Fact, at};
+use super::model::FEW;
 use super::params::{LoadBalancing, Mistake, POLICIES};
+use super::rules::{Mode, State};
 use balance::Policy;
 use kernel::{Frame, Machine, Model, Span, Tone};
 use lab_kit::Lab;
 use lab_kit::measure::numbers::{list, stopwatch};
-use lab_kit::steps::{Extended, Outcome, Script, Second, Steps, Switch, extended, facts, frame};
+use lab_kit::play::{AnyDriver, Extended, Outcome, Play, Script, Switch, extended, facts, frame};
 use std::ops::RangeInclusive;
 
-pub(super) const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "send",
+    script: Some("slow"),
+    param: "policy",
+    by_hand_params: &[
+        "policy", "speed", "mistake", "servers", "probe", "interval", "fall", "rise", "wire",
+    ],
+    driver: Some(AnyDriver::of::<Extended<ByHand>>()),
+    buttons: &["get", "series|post"],
     switch: Some(Switch {
         param: "policy",
         values: [
@@ -18,10 +28,12 @@ pub(super) const STEPS: Steps = Steps {
             (Policy::LeastConnections as i64, "Least connections"),
         ],
     }),
-    second: Some(Second::of::<Extended<ByHand>>()),
-    script: Some("slow"),
+    outcome,
     is_idle: Some(|machine| extended::<ByHand>(machine).is_some_and(|(frame, _)| is_idle(&frame))),
-    ..Steps::new(outcome, fault, "get")
+    fault,
+    question: "get",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 /// Only health checks are left, and they have nothing to find.
@@ -30,6 +42,9 @@ fn is_idle(frame: &Frame<'_, LoadBalancing>) -> bool {
 }
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     let busy = |machine: &dyn Machine| {
         let servers = &extended::<ByHand>(machine)?.0.state.servers;
         (1..).zip(servers).find_map(|(server, on)| (!on.queue.is_empty()).then_some(server))
@@ -39,6 +54,11 @@ fn fault(script: &mut Script) -> Option<String> {
     script.until::<Extended<ByHand>>(|frame| frame.state.0.longest() > 0)?;
     script.act(&Action::Crash { server: busy(script.machine())? }.text())?;
     Some("Crash a server mid-request".to_owned())
+}
+
+fn plain_fault(_: &LoadBalancing, state: &State) -> Option<Action> {
+    let healthy = (1..=FEW).zip(&state.servers).filter(|(_, on)| on.mode == Mode::Healthy);
+    healthy.map(|(server, _)| Action::Fail { server }).max()
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

@@ -2,11 +2,12 @@
 
 use super::properties::{ANSWERED, BUSIEST, MOVED, ONCE, OUT, SAVED, STICKY, TURNS, UNSURE};
 use super::{LoadBalancing, lesson};
-use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{self, Clock, Do, Events, From, Judged, Reaches, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 use lab_kit::until;
 
 const FIRST: Look = Look::Named("server 1");
@@ -122,25 +123,10 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Many users behind one proxy",
-        "Idle connections",
-        "A crash during a GET",
-        "A crash during a POST",
-        "Hashing by modulo",
-        "The power of two choices",
-    ],
-    &[
-        ("Pay twice", &[]),
-        ("Stop the errors", &["At most 15 requests fail"]),
-        ("Stale counts, slow server", &["The mean latency is at most 5 s"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "pay-twice",
+        title: "Pay twice",
         ask: "This balancer resends POSTs. Crash one server so that the payment is carried out twice.",
         task: Task {
             from: "by-hand&mistake=resend-posts",
@@ -149,12 +135,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Go step by step. A server that crashes before the POST arrives has done nothing.",
         why: "The server had carried out the POST, but had not answered. The balancer saw only a closed connection.",
     },
     Challenge {
         key: "stop-the-errors",
+        title: "Stop the errors",
         ask: "Server 1 fails fast. Change one parameter so that at most 15 of 80 requests fail.",
         task: Task {
             from: "fails-fast&requests=80",
@@ -163,16 +151,20 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 500,
         },
+        goal_texts: &["At most 15 requests fail"],
         guess: Some(Guess {
             ask: "One of four servers fails fast under least connections. Do more than a third of the requests fail?",
             scene: "fails-fast&requests=80",
             yes: Goal::AtLeast("failed", 27.0),
+            why: "An error takes almost no time, so the broken server has the fewest open connections. \
+         The balancer sends it about half of all requests.",
         }),
         hint: "The broken server still accepts connections. What does the health check test?",
         why: "An open port shows only that the process runs. A test request shows whether the server can answer.",
     },
     Challenge {
         key: "old-and-slow",
+        title: "Stale counts, slow server",
         ask: "Server 1 is slow, and the counts are 10 s old. Find a policy with a mean latency of at most 5 s.",
         task: Task {
             from: "slow&policy=least-connections&refresh=10000&wire=0&requests=200",
@@ -181,27 +173,35 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 500,
         },
+        goal_texts: &["The mean latency is at most 5 s"],
         guess: None,
         hint: "The counts are stale, but the speeds never change.",
         why: "Weighted round robin reads no counts. It gives each server the share that fits its speed.",
     },
 ];
 
-pub const SCENARIO: Scenario = Scenario::new(
-    "load speed clients office sleeping posts wire requests arrivals",
-    &[Work::Count("answered")],
-);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: ANSWERED, by: &[Seen(SAVED), Seen(OUT)] },
+    Tested { law: ONCE, by: &[Seen(UNSURE)] },
+    Tested { law: TURNS, by: &[Counted("answered", 2)] },
+    Tested { law: BUSIEST, by: &[Counted("answered", 2)] },
+    Tested { law: STICKY, by: &[Seen(OUT), Seen(MOVED)] },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "send",
-    param: "policy",
-    tested_by: &[
-        (ANSWERED, &[Seen(SAVED), Seen(OUT)]),
-        (ONCE, &[Seen(UNSURE)]),
-        (TURNS, &[Counted("answered", 2)]),
-        (BUSIEST, &[Counted("answered", 2)]),
-        (STICKY, &[Seen(OUT), Seen(MOVED)]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Many users behind one proxy",
+        "Idle connections",
+        "A crash during a GET",
+        "A crash during a POST",
+        "Hashing by modulo",
+        "The power of two choices",
     ],
+    scenario: Scenario::new(
+        "load speed clients office sleeping posts wire requests arrivals",
+        &[Work::Count("answered")],
+    ),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

@@ -2,37 +2,48 @@
 
 use super::formulas::FORMULAS;
 use super::lesson;
-use super::messages::Action;
 use super::params::MessageQueue;
 use super::properties::{AGAIN, DEAD, ENDS, FULL, IGNORED, KEPT, ONCE, ORDERED, PASS, REMOVED};
 use super::state::{State, Worker};
-use super::story::{ANSWERS, GUIDE, SCENARIO};
-use kernel::Param;
+use super::story::GUIDE;
 use kernel::sweep::Length;
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
-use lab_kit::check::{Coverage, Mean, Mistake, Small};
-use lab_kit::guide::{Guide, Scenario, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use lab_kit::check::{BudgetName, Coverage, FaultParam, Mean, Mistake, Price, Small};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 const CRASH: &[(u64, u64, &str)] = &[(5, 2_000_000, "crash 1")];
 
 lab_kit::presets! { MessageQueue::PARAMS;
+    ["Crashes and timeouts"]
     "crash", "A worker dies", "keys=2&seed=1",
         "Worker 1 crashes with ann 1. After the visibility timeout, worker 2 receives that message.", CRASH;
+
+    ["By hand"]
+    "publish", "Publish a message", "by-hand=on&seed=1",
+        "A queue keeps each payment until a worker has charged it. Press “Publish”, then “Receive” and \
+         “Acknowledge”.";
+
+    ["Crashes and timeouts"]
     "delete-first", "Deleted too early", "mistake=delete-first&keys=2&seed=1",
         "Worker 1 deletes ann 1 before the work, and crashes. The payment is lost.", CRASH;
     "slow", "Work slower than the timeout",
         "work=6000&timeout=4000&interval=12000&keys=2&mistake=not-idempotent&seed=1",
         "The work takes 6 s, and the timeout 4 s. Two workers charge each payment. A late delete still works.";
+    "late-delete", "Late deletes are refused",
+        "work=6000&timeout=4000&interval=12000&keys=2&refuse-late=on&seed=1",
+        "As in an SQS FIFO queue. Each payment is charged once, received three times, and becomes a dead letter.";
     "random-work", "Random work times",
         "work-times=random&timeout=2000&workers=6&interval=8000&max-receives=10&wire=0&seed=1",
         "The timeout equals the mean work time. A message is delivered 1.42 times on average.";
+
+    ["Failures"]
     "poison", "A poison message", "interval=3000&keys=2&seed=1",
         "Every worker fails on ann 2. It stops the key ann until it moves to the dead-letter queue.",
         &[(2, 100_000, "poison")];
     "flaky", "Half of all deliveries fail", "failures=50&interval=4000&workers=3&seed=1",
         "Failed messages return after a backoff. One in eight fails three times, and becomes a dead letter.";
+
+    ["Order"]
     "no-order", "No order", "order=none&keys=1&work-times=random&workers=3&interval=1000&seed=1",
         "Three workers charge the payments of one customer at once. A fast one overtakes a slow one.";
     "one-more", "One more queue partition", "order=partition&workers=3&interval=8000&mistake=no-drain&seed=1",
@@ -44,28 +55,24 @@ lab_kit::presets! { MessageQueue::PARAMS;
             (6, 1_200_000, "grow"),
             (7, 1_800_000, "send foobar"),
         ];
+
+    ["Load"]
     "full", "Full: the producer waits", "capacity=6&interval=600&seed=1",
         "Messages come faster than the workers finish them. The full queue slows the producer down.";
     "deadline", "A response in 500 ms",
         "workers=1&work=40&interval=50&arrivals=random&work-times=random&wire=0&deadline=500&seed=5",
         "The work takes 40 ms, at 80 % load. In a long run, waiting brings p99 to 921 ms.";
-    "late-delete", "Late deletes are refused",
-        "work=6000&timeout=4000&interval=12000&keys=2&refuse-late=on&seed=1",
-        "As in an SQS FIFO queue. Each payment is charged once, received three times, and becomes a dead letter.";
-    "publish", "Publish a message", "by-hand=on&seed=1",
-        "A queue keeps each payment until a worker has charged it. Press “Publish”, then “Receive” and \
-         “Acknowledge”.";
 }
 
 const COVERAGE: Coverage = Coverage {
     size: &["workers", "messages", "keys"],
-    workload: &[("extra messages", "extra message")],
-    faults: &[
-        ("crashes", "crash"),
-        ("poison messages", "poison message"),
-        ("added partitions", "added partition, if the queue has partitions"),
+    budgets: &[
+        BudgetName::work("extra messages", "extra message"),
+        BudgetName::fault("crashes", "crash"),
+        BudgetName::fault("poison messages", "poison message"),
+        BudgetName::fault("added partitions", "added partition, if the queue has partitions"),
     ],
-    fault_params: &[("failures", "")],
+    fault_params: &[FaultParam { param: "failures", budget: "" }],
     mistakes: &[
         Mistake::new(
             "mistake=delete-first",
@@ -139,82 +146,57 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for MessageQueue {
-    const CARD: Card = Card {
-        slug: "message-queue",
-        title: lesson::TITLE,
-        question: "What becomes of a message when its worker dies?",
-        chapter: crate::TITLE,
-        injected_fault: "Crashes a worker that holds a message",
-        check: Some(
-            "Whenever a worker crashes or a timeout ends, is no payment lost, charged twice or out of order?",
-        ),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "message-queue",
+            title: lesson::TITLE,
+            question: "What becomes of a message when its worker dies?",
+            chapter: crate::TITLE,
+            check: Some(
+                "Whenever a worker crashes or a timeout ends, is no payment lost, charged twice or out of order?",
+            ),
+            picture: "A worker has crashed, and the timeout of its message runs down",
+            ..Card::NONE
+        },
+        params: MessageQueue::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::by_hand::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "two workers, three messages of two keys, three receives at most, and two queue partitions if any",
+                preset: None,
+                params: &[
+                    ("workers", 2),
+                    ("messages", 3),
+                    ("keys", 2),
+                    ("max-receives", 3),
+                    ("partitions", 2),
+                ],
+                budgets: &[],
+                measure: "messages",
+            }),
+            coverage: COVERAGE,
+            prices: &[Price {
+                situation: DEAD,
+                text: "A healthy message can become a dead letter. It is kept, but it may be charged late or never.",
+            }],
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::steps(60_000),
+            formulas: FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PARAMS: &'static [Param] = MessageQueue::PARAMS;
-    const EDITED_PARAMS: usize = 1;
-    const CHOICES: &[(&str, &[&str])] = &[
-        ("order", &["none", "by key", "by queue partition", "total"]),
-        (
-            "mistake",
-            &[
-                "none",
-                "delete before the work",
-                "not idempotent",
-                "no dead-letter queue",
-                "new partition, no drain",
-            ],
-        ),
-    ];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("By hand", &["publish"]),
-        ("Crashes and timeouts", &["crash", "delete-first", "slow", "late-delete", "random-work"]),
-        ("Failures", &["poison", "flaky"]),
-        ("Order", &["no-order", "one-more"]),
-        ("Load", &["full", "deadline"]),
-    ];
-    const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const COVERAGE: Coverage = COVERAGE;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const SCENARIO: Scenario = SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("crash a busy worker", "Is its payment still charged, and only once?");
-    const FIRST_TRY_AFTER: Option<&'static str> = Some("receives");
-    const USAGE: Usage = super::by_hand::STEPS.with(Usage::of(&["receive|send ", "acknowledge"]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const PRICES: &'static [(&'static str, &'static str)] = &[(
-        DEAD,
-        "A healthy message can become a dead letter. It is kept, but it may be charged late or never.",
-    )];
-    const SMALL: Option<Small> = Some(Small {
-        parts: "two workers, three messages of two keys, three receives at most, and two queue partitions if any",
-        preset: None,
-        params: &[
-            ("workers", 2),
-            ("messages", 3),
-            ("keys", 2),
-            ("max-receives", 3),
-            ("partitions", 2),
-        ],
-        budgets: &[],
-        measure: "messages",
-    });
-    const MEASURE: Length = Length::steps(60_000);
-    const FORMULAS: &'static [Formula] = FORMULAS;
-    const PICTURE: &'static str = "A worker has crashed, and the timeout of its message runs down";
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Ok(MessageQueue::read(params))
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        let first = |is_it: fn(&Worker) -> bool| state.workers.iter().position(is_it);
-        let at = first(|it| matches!(it, Worker::Working { .. }))
-            .or_else(|| first(|it| *it != Worker::Down))?;
-        Some(Action::Crash { worker: at as u8 + 1 })
     }
 
     fn summary(&self, state: &State) -> String {

@@ -61,9 +61,12 @@ kernel::params! {
         /// How long a worker needs for a message, on average.
         major work: Span = 2_000, Log(10, 60_000), "Work time", "ms";
         /// Which messages are delivered one after the other: none, those of one key or one queue partition, or all.
-        major order: Order = 1, Order::RANGE, "Order";
+        major order: Order = 1, Order::RANGE, "Order",
+            labels: &["none", "by key", "by queue partition", "total"];
         /// A rule that is left out. A missing drain matters only when you add a queue partition.
-        major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "delete before the work", "not idempotent", "no dead-letter queue",
+                "new partition, no drain"];
         /// After so many receives without a delete, a message moves to the dead-letter queue.
         minor max_receives: u32 = 3, Linear(1, 10), "Max receive count";
         /// How long a message stays hidden after its first failure. Each further failure doubles that, up to 64 times.
@@ -93,7 +96,7 @@ kernel::params! {
         /// The queue refuses a delete that comes after the timeout, as a FIFO queue of Amazon SQS does.
         minor refuse_late: bool = 0, Switch, "Refuse late deletes";
         /// Nobody publishes but you, and the workers receive and acknowledge only at your press.
-        minor by_hand: bool = 0, Switch, "Your messages, by hand";
+        hidden by_hand: bool = 0, Switch, "Your messages, by hand";
     }
 }
 

@@ -2,11 +2,12 @@
 
 use super::lesson;
 use super::properties::{AGAIN, ENDS, IGNORED, KEPT, ONCE, ORDERED, PASS, REMOVED};
-use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Clock, Do, Events, From, Judged, Main, Reaches, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 
 /// The picture of a system with one key.
 const ONE_KEY: Look = Look::Topic("one key");
@@ -159,28 +160,10 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Deleting before the work",
-        "A queue without order",
-        "No dead-letter queue",
-        "Backpressure",
-        "A deadline and the wait",
-        "Deliveries and the timeout",
-        "How p99 grows with the work",
-        "How many dead letters",
-        "A late delete is refused",
-    ],
-    &[
-        ("Pay twice", &[]),
-        ("Long work", &["No write is duplicated", "The payment is charged within 13,000 ms"]),
-        ("In time", &["p99 is at most 500 ms"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "pay-twice",
+        title: "Pay twice",
         ask: "The workers are fast enough, but not idempotent. Crash one worker so that a customer pays twice.",
         task: Task {
             from: "mistake=not-idempotent&messages=2&wire=1000&seed=1",
@@ -189,12 +172,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 30,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Go step by step. A worker first charges a payment, and then deletes the message.",
         why: "The worker crashed between the charge and the delete. No timeout is long enough to close that gap.",
     },
     Challenge {
         key: "long-work",
+        title: "Long work",
         ask: "The work takes 8 s, and worker 1 crashes. Change one parameter so that ann 1 is charged within 13 s, \
               without a duplicate write.",
         task: Task {
@@ -204,12 +189,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 40,
         },
+        goal_texts: &["No write is duplicated", "The payment is charged within 13,000 ms"],
         guess: None,
         hint: "A long timeout notices the crash too late. How can a living worker keep a short one from ending?",
         why: "A heartbeat renews the timeout while the worker lives. After a crash, the short timeout ends soon.",
     },
     Challenge {
         key: "in-time",
+        title: "In time",
         ask: "Of 100 requests, 99 must be charged within 500 ms. Change one parameter so that p99 meets this deadline.",
         task: Task {
             from: "deadline&messages=500",
@@ -218,26 +205,18 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 2_100,
         },
+        goal_texts: &["p99 is at most 500 ms"],
         guess: Some(Guess {
             ask: "The work takes 40 ms on average, and the worker is idle a fifth of the time. Is p99 within 500 ms?",
             scene: "deadline&messages=500",
             yes: Goal::AtMost("p99", 500.0),
+            why: "Random arrivals bunch up, and wait for each other. In a long run at 80 % load, p99 is 23 times \
+     the mean work time.",
         }),
         hint: "Compare the bar for the work alone with the bar for p99. Where does the rest of the time go?",
         why: "Most of the latency was waiting. With another worker, a request seldom finds all workers busy.",
     },
 ];
-
-pub const ANSWERS: &[(&str, &str)] = &[(
-    "in-time",
-    "Random arrivals bunch up, and wait for each other. In a long run at 80 % load, p99 is 23 times \
-     the mean work time.",
-)];
-
-pub const SCENARIO: Scenario = Scenario::new(
-    "work interval arrivals work-times failures keys messages wire deadline refuse-late",
-    &[Work::Count("charged")],
-);
 
 /// The shield of all systems that delete after the work.
 const fn deletes_last(under: &'static str) -> Safeguard {
@@ -258,16 +237,31 @@ const fn deletes_last(under: &'static str) -> Safeguard {
     }
 }
 
-pub(super) const PLAY: Play = Play {
-    preset: "publish",
-    param: "timeout",
-    tested_by: &[
-        (KEPT, &[Seen(AGAIN)]),
-        (ONCE, &[Seen(AGAIN), Seen(IGNORED)]),
-        (ORDERED, &[Counted("charged", 2)]),
-        (ENDS, &[Seen(REMOVED)]),
-        (PASS, &[Seen(REMOVED)]),
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: KEPT, by: &[Seen(AGAIN)] },
+    Tested { law: ONCE, by: &[Seen(AGAIN), Seen(IGNORED)] },
+    Tested { law: ORDERED, by: &[Counted("charged", 2)] },
+    Tested { law: ENDS, by: &[Seen(REMOVED)] },
+    Tested { law: PASS, by: &[Seen(REMOVED)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Deleting before the work",
+        "A queue without order",
+        "No dead-letter queue",
+        "Backpressure",
+        "A deadline and the wait",
+        "Deliveries and the timeout",
+        "How p99 grows with the work",
+        "How many dead letters",
+        "A late delete is refused",
     ],
+    scenario: Scenario::new(
+        "work interval arrivals work-times failures keys messages wire deadline refuse-late",
+        &[Work::Count("charged")],
+    ),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

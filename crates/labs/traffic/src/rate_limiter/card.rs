@@ -1,23 +1,20 @@
 //! Card, presets and trials.
 
 use super::lesson;
-use super::messages::Action;
 use super::metrics::FORMULAS;
 use super::params::RateLimiter;
 use super::properties::{
     self, COUNTER, DELAYED, FIXED, LEAKY, LOG, MISJUDGED, REFUSED, SAVED_UP, TOKENS, TWICE,
 };
 use super::state::State;
-use super::story::{ANSWERS, GUIDE, SCENARIO};
+use super::story::GUIDE;
 use crate::limits::Algorithm;
+use kernel::Span;
 use kernel::sweep::Length;
-use kernel::{Param, Span};
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shortest, Shows};
-use lab_kit::check::{Coverage, Mean, Mistake, Small};
-use lab_kit::guide::{Guide, Scenario, Usage};
-use lab_kit::measure::Formula;
+use lab_kit::check::{Coverage, Mean, Mistake, Price, Small};
 use lab_kit::measure::numbers::seconds;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { RateLimiter::PARAMS;
     "side-by-side", "Five algorithms", "seed=1",
@@ -93,86 +90,63 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for RateLimiter {
-    const CARD: Card = Card {
-        slug: "rate-limiter",
-        title: lesson::TITLE,
-        question: "How many requests does a rate limit really let pass?",
-        chapter: crate::TITLE,
-        injected_fault: "Sends the whole limit twice, just before and at the end of a window",
-        check: Some("Does each algorithm keep its bound? Can twice the limit pass?"),
-    };
-    const PICTURE: &'static str =
-        "Five algorithms judge the same requests, and one passes twice the limit";
-    const PARAMS: &'static [Param] = RateLimiter::PARAMS;
-    const CHOICES: &[(&str, &[&str])] = &[
-        (
-            "algorithm",
-            &[
-                "all five",
-                "token bucket",
-                "leaky bucket",
-                "fixed window",
-                "sliding log",
-                "sliding counter",
-            ],
-        ),
-        (
-            "traffic",
-            &[
-                "none",
-                "endless stream",
-                "one burst",
-                "bursts at a window’s edge",
-                "42 requests, then 18",
-            ],
-        ),
-        ("mistake", &["none", "each server counts alone", "read, then write"]),
-    ];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const COVERAGE: Coverage = COVERAGE;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
-    const SCENARIO: Scenario = SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("send two bursts around a reset", "Which limiters let both pass?");
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&["send", "send-burst", "wait"]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const PRICES: &'static [(&'static str, &'static str)] = &[
-        (TWICE, "But twice the limit can pass a fixed window, in a burst around its edge."),
-        (SAVED_UP, "A token bucket can exceed the limit."),
-        (MISJUDGED, "A sliding counter can exceed the limit."),
-    ];
-    const SMALL: Option<Small> = Some(Small {
-        parts: "all five algorithms, a limit of 2 in 2 seconds, buckets that accept 2 at once, and any number of \
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "rate-limiter",
+            title: lesson::TITLE,
+            question: "How many requests does a rate limit really let pass?",
+            chapter: crate::TITLE,
+            check: Some("Does each algorithm keep its bound? Can twice the limit pass?"),
+            picture: "Five algorithms judge the same requests, and one passes twice the limit",
+            ..Card::NONE
+        },
+        params: RateLimiter::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "all five algorithms, a limit of 2 in 2 seconds, buckets that accept 2 at once, and any number of \
                 requests at each half second",
-        preset: None,
-        params: &[
-            ("algorithm", 0),
-            ("traffic", 0),
-            ("limit", 2),
-            ("window", 2),
-            ("tokens", 2),
-            ("burst", 1),
-        ],
-        budgets: &[],
-        measure: "limit",
-    });
-    /// A warm-up would skip the traffic of most presets.
-    const MEASURE: Length = Length::after(Span::ZERO, Span::secs(6_000), 100_000);
-    const FAMILIES: &'static [&'static [&'static str]] =
-        &[&["refused_log", "refused_fixed", "refused_counter", "refused_token"]];
-    const FORMULAS: &'static [Formula] = FORMULAS;
+                preset: None,
+                params: &[
+                    ("algorithm", 0),
+                    ("traffic", 0),
+                    ("limit", 2),
+                    ("window", 2),
+                    ("tokens", 2),
+                    ("burst", 1),
+                ],
+                budgets: &[],
+                measure: "limit",
+            }),
+            coverage: COVERAGE,
+            prices: &[
+                Price {
+                    situation: TWICE,
+                    text: "But twice the limit can pass a fixed window, in a burst around its edge.",
+                },
+                Price { situation: SAVED_UP, text: "A token bucket can exceed the limit." },
+                Price { situation: MISJUDGED, text: "A sliding counter can exceed the limit." },
+            ],
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            // A warm-up would skip the traffic of most presets.
+            length: Length::after(Span::ZERO, Span::secs(6_000), 100_000),
+            families: &[&["refused_log", "refused_fixed", "refused_counter", "refused_token"]],
+            formulas: FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
+    };
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Ok(RateLimiter::read(params))
-    }
-
-    fn injected_fault(&self, _: &State) -> Option<Action> {
-        Some(Action::Straddle)
     }
 
     fn concerns(&self, law: &str) -> bool {

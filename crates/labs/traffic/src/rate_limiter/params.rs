@@ -56,9 +56,11 @@ kernel::params! {
     #[derive(Clone, Debug)]
     pub struct RateLimiter {
         /// The algorithm that judges the requests, or all five side by side.
-        major algorithm: Selection = 0, Selection::RANGE, "Algorithm";
+        major algorithm: Selection = 0, Selection::RANGE, "Algorithm",
+            labels: &["all five", "token bucket", "leaky bucket", "fixed window", "sliding log", "sliding counter"];
         /// What the client sends by itself. You can always send more.
-        major traffic: Traffic = 1, Traffic::RANGE, "Traffic";
+        major traffic: Traffic = 1, Traffic::RANGE, "Traffic",
+            labels: &["none", "endless stream", "one burst", "bursts at a window’s edge", "42 requests, then 18"];
         /// How many requests are allowed for each window. It sets the rate of both buckets, but not their sizes.
         /// Those are “Bucket size” and “nginx: burst”, under More.
         major limit: u64 = 5, Log(1, 100), "Limit";
@@ -66,7 +68,8 @@ kernel::params! {
         major servers: u8 = 1, Linear(1, 4), "Servers";
         /// A wrong way to keep the count. With none, all servers change one shared count in one atomic step.
         /// Counting alone needs at least two servers.
-        major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "each server counts alone", "read, then write"];
         /// The time that the limit is for.
         minor window: u64 = 5, Log(1, 60), "Window", "s";
         /// How many tokens the token bucket holds.

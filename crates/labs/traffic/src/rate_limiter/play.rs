@@ -6,12 +6,19 @@ use super::record::Press;
 use crate::limits::{Algorithm, Decision};
 use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::{list, seconds};
-use lab_kit::steps::{Outcome, Script, Steps, frame};
+use lab_kit::play::{Outcome, Play, Script, frame};
 
-pub(super) const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "by-hand",
     script: Some("side-by-side"),
+    param: "traffic",
+    buttons: &["send", "send-burst", "wait"],
+    outcome,
     is_idle: Some(|machine| frame(machine).is_some_and(|frame| is_idle(&frame))),
-    ..Steps::new(outcome, fault, "fixed-window")
+    fault,
+    question: "fixed-window",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 /// Delayed requests count as the clock. To play them would refill every limiter between two presses.
@@ -22,6 +29,9 @@ fn is_idle(frame: &Frame<'_, RateLimiter>) -> bool {
 
 /// The client first waits until no window counts its earlier requests.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<RateLimiter>(|_, _| Some(Action::Straddle));
+    }
     script.settle()?;
     let frame = script.frame::<RateLimiter>()?;
     let rule = frame.model.rule();

@@ -2,13 +2,14 @@
 
 use super::properties::{COUNTER, DELAYED, FIXED, LEAKY, LOG, REFUSED, TOKENS, TWICE};
 use super::{RateLimiter, lesson};
-use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{Clock, From, Reaches, Skip, Tab, Touch};
 use lab_kit::guide::Goal::{AtLeast, AtMost, See};
 use lab_kit::guide::Look::{Figure, Law, Stage};
 use lab_kit::guide::{
-    Challenge, Gesture, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::Seen;
+use lab_kit::play::Tested;
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("Send 8"),
@@ -113,35 +114,10 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "An atomic count",
-        "nginx without a burst",
-        "nginx with a burst",
-        "nginx with nodelay",
-        "nginx with two stages",
-        "The sliding log",
-        "The sliding counter",
-        "Refusals below the limit",
-    ],
-    &[
-        ("Twice the limit", &[]),
-        ("An exact limit", &["At most 5 pass in any 5 seconds", "At least 5 pass without a wait"]),
-        (
-            "Load the page",
-            &[
-                "No request is refused",
-                "At least 6 pass without a wait",
-                "At most 8 pass without a wait",
-                "All 12 requests are sent",
-            ],
-        ),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "twice-the-limit",
+        title: "Twice the limit",
         ask: "A fixed window allows 5 requests in 5 seconds. Get 10 through within 5 seconds. Press Send, and move \
               time on with Play or Step.",
         task: Task {
@@ -151,16 +127,19 @@ const CHALLENGES: &[Challenge] = &[
             moves: 12,
             steps: 18,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "The client sends 15 requests at the same instant. Do 10 of them pass?",
             scene: "one-burst&algorithm=fixed-window&requests=15",
             yes: See(TWICE),
+            why: "All 15 fall into one window, so only 5 pass. The client needs two windows.",
         }),
         hint: "Send 5 shortly before the line “now” reaches a reset. Send 5 more after the reset.",
         why: "The count resets at the edge. The new window knows nothing of the five requests just before it.",
     },
     Challenge {
         key: "exact",
+        title: "An exact limit",
         ask: "Choose the algorithm that passes 5 requests without a wait, but never more than 5 within 5 seconds.",
         task: Task {
             from: "edge&algorithm=fixed-window",
@@ -169,17 +148,20 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 18,
         },
+        goal_texts: &["At most 5 pass in any 5 seconds", "At least 5 pass without a wait"],
         guess: Some(Guess {
             ask: "A token bucket holds 5 tokens, and gains one a second. Can more than 5 requests pass within 5 \
                   seconds?",
             scene: "edge&algorithm=token-bucket",
             yes: AtLeast("peak", 6.0),
+            why: "The client spends its 5 saved tokens, and then 4 new ones. So 9 requests pass within 5 seconds.",
         }),
         hint: "The algorithm must know when each request passed.",
         why: "The sliding log counts the real passes of the last 5 seconds. The price is one entry for each pass.",
     },
     Challenge {
         key: "load-the-page",
+        title: "Load the page",
         ask: "A page asks nginx for 12 files at once. Let all 12 pass: at least 6 without a wait, and at most 8.",
         task: Task {
             from: "nginx&burst=0&requests=12",
@@ -193,6 +175,12 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 18,
         },
+        goal_texts: &[
+            "No request is refused",
+            "At least 6 pass without a wait",
+            "At most 8 pass without a wait",
+            "All 12 requests are sent",
+        ],
         guess: None,
         hint: "The first request is no excess. The burst is the excess that nginx accepts, and the delay is the part \
                that does not wait.",
@@ -200,27 +188,6 @@ const CHALLENGES: &[Challenge] = &[
               the rate.",
     },
 ];
-
-pub const ANSWERS: &[(&str, &str)] = &[
-    (
-        "twice-the-limit",
-        "All 15 fall into one window, so only 5 pass. The client needs two windows.",
-    ),
-    (
-        "exact",
-        "The client spends its 5 saved tokens, and then 4 new ones. So 9 requests pass within 5 seconds.",
-    ),
-];
-
-pub const SCENARIO: Scenario = Scenario::new(
-    "traffic limit servers window requests load arrivals write-time",
-    &[Work::State("requests that pass", |machine| {
-        let frame = kernel::World::<RateLimiter>::frame(machine, machine.now())?;
-        let passes = frame.state.record.0.totals.iter().map(|it| it.at_once + it.delayed).max()?;
-        // A repair passes fewer than the mistake does. It owes the client one window's limit.
-        u32::try_from(passes.min(frame.model.limit)).ok()
-    })],
-);
 
 const fn shield(under: &'static str, say: &'static str) -> Safeguard {
     const ALONE: Stop = Stop::new(
@@ -254,16 +221,36 @@ const SAFEGUARDS: &[Safeguard] = &[
     ),
 ];
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "traffic",
-    tested_by: &[
-        (TOKENS, &[Seen(REFUSED)]),
-        (LEAKY, &[Seen(DELAYED), Seen(REFUSED)]),
-        (FIXED, &[Seen(REFUSED)]),
-        (LOG, &[Seen(REFUSED)]),
-        (COUNTER, &[Seen(REFUSED)]),
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: TOKENS, by: &[Seen(REFUSED)] },
+    Tested { law: LEAKY, by: &[Seen(DELAYED), Seen(REFUSED)] },
+    Tested { law: FIXED, by: &[Seen(REFUSED)] },
+    Tested { law: LOG, by: &[Seen(REFUSED)] },
+    Tested { law: COUNTER, by: &[Seen(REFUSED)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "An atomic count",
+        "nginx without a burst",
+        "nginx with a burst",
+        "nginx with nodelay",
+        "nginx with two stages",
+        "The sliding log",
+        "The sliding counter",
+        "Refusals below the limit",
     ],
+    scenario: Scenario::new(
+        "traffic limit servers window requests load arrivals write-time",
+        &[Work::State("requests that pass", |machine| {
+            let frame = kernel::World::<RateLimiter>::frame(machine, machine.now())?;
+            let passes =
+                frame.state.record.0.totals.iter().map(|it| it.at_once + it.delayed).max()?;
+            // A repair passes fewer than the mistake does. It owes the client one window's limit.
+            u32::try_from(passes.min(frame.model.limit)).ok()
+        })],
+    ),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

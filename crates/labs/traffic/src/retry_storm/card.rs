@@ -3,27 +3,32 @@
 use super::formulas::FORMULAS;
 use super::lesson;
 use super::lesson::sources::AMAZON;
-use super::messages::Action;
 use super::params::RetryStorm;
 use super::properties::{self, AWAITED, BUDGETED, CLOSES, IN_TIME, OPEN, RECOVERS, SAVED, STOPPED};
 use super::state::State;
-use super::story::{ANSWERS, GUIDE, SCENARIO};
+use super::story::GUIDE;
+use kernel::Span;
 use kernel::sweep::Length;
-use kernel::{Param, Span};
 use lab_kit::check::Trial::{self, Broken, Proved, Shows};
-use lab_kit::check::{Coverage, Mean, Mistake, Printed, Small};
-use lab_kit::guide::{Guide, Scenario, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
+use lab_kit::check::{
+    BudgetName, Coverage, FaultParam, Mean, Mistake, PresetBudgets, Printed, Small,
+};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { RetryStorm::PARAMS;
+    ["Storms"]
     "storm", "Down at 30 %", "seed=1",
         "The server pauses once, for 3 s. After that, retries keep it overloaded, and every response is too late.";
+    "send", "Send a request",
+        "load=0&retries=2&timeout=1500&pause=1800&pause-at=0&work=500&reserve=1&failures=2&seed=1",
+        "The server needs 0.5 s for a request. A client waits 1.5 s for the response, and then retries. Send a request.";
     "recovers", "Up at 24 %", "load=24&arrivals=steady&seed=1",
         "Four attempts for each request are just within the capacity. The queue shrinks slowly.";
     "layers", "Five layers, three attempts each",
         "load=0&layers=5&retries=2&pause=12000&pause-at=0&seed=1&cues=Spause_Srequest",
         "One request meets a paused server. Each layer retries, so the server gets 243 attempts.";
+
+    ["Fixes at 70 % load"]
     "back-off", "Backoff is not enough", "load=70&cure=jitter&seed=1",
         "Backoff with jitter sends the retries later. It sends just as many, so the storm lasts.";
     "budget", "A retry budget", "load=70&cure=budget&seed=1",
@@ -34,22 +39,24 @@ lab_kit::presets! { RetryStorm::PARAMS;
         "The queue holds half a timeout of work. The server refuses further attempts at once.";
     "breaker", "A circuit breaker", "load=70&cure=breaker&seed=1",
         "After ten failures in a row, clients send nothing for 2 s. Then one probe tests the server.";
-    "one-queue", "Tail latency of one queue", "load=50&retries=0&timeout=10000&pause-at=0&random-work=on&seed=1",
-        "Nothing fails here. Still, one request in 100 takes over 4.6 times the mean: that latency is the p99.";
+
+    ["A closer look"]
     "by-hand", "Single requests",
         "load=0&retries=1&timeout=1500&pause=2000&pause-at=0&work=500&reserve=1&failures=2&seed=1&\
          cues=Spause_Srequest_Srequest_Srequest",
         "Three requests meet a slow server that is paused. Follow each attempt, and send more requests.";
-    "send", "Send a request",
-        "load=0&retries=2&timeout=1500&pause=1800&pause-at=0&work=500&reserve=1&failures=2&seed=1",
-        "The server needs 0.5 s for a request. A client waits 1.5 s for the response, and then retries. Send a request.";
+    "one-queue", "Tail latency of one queue", "load=50&retries=0&timeout=10000&pause-at=0&random-work=on&seed=1",
+        "Nothing fails here. Still, one request in 100 takes over 4.6 times the mean: that latency is the p99.";
 }
 
 const COVERAGE: Coverage = Coverage {
     size: &["retries", "layers"],
-    workload: &[("requests", "request"), ("emptied queues", "emptied queue")],
-    faults: &[("pauses", "pause")],
-    fault_params: &[("pause-at", "pauses")],
+    budgets: &[
+        BudgetName::work("requests", "request"),
+        BudgetName::work("emptied queues", "emptied queue"),
+        BudgetName::fault("pauses", "pause"),
+    ],
+    fault_params: &[FaultParam { param: "pause-at", budget: "pauses" }],
     mistakes: &[
         Mistake::new(
             "mistake=early-check&cure=deadline|all",
@@ -72,7 +79,7 @@ const COVERAGE: Coverage = Coverage {
             "Retries bypass the circuit breaker.",
         ),
     ],
-    preset_budgets: &[("layers", "requests=1")],
+    preset_budgets: &[PresetBudgets { preset: "layers", budgets: "requests=1" }],
     ..Coverage::NONE
 };
 
@@ -124,81 +131,46 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for RetryStorm {
-    const CARD: Card = Card {
-        slug: "retry-storm",
-        title: lesson::TITLE,
-        question: "Why does a system stay down when the cause is gone?",
-        chapter: crate::TITLE,
-        injected_fault: "Pauses the server",
-        check: Some("Can one pause cause wasted work, late attempts or too many retries?"),
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "retry-storm",
+            title: lesson::TITLE,
+            question: "Why does a system stay down when the cause is gone?",
+            chapter: crate::TITLE,
+            check: Some("Can one pause cause wasted work, late attempts or too many retries?"),
+            picture: "A queue fills with attempts that nobody waits for, and goodput falls to zero",
+            ..Card::NONE
+        },
+        params: RetryStorm::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "one layer, one retry, a timeout of three times the work, and actions at multiples of the work",
+                preset: Some("by-hand"),
+                params: &[("layers", 1), ("random-work", 0)],
+                budgets: &[],
+                measure: "load",
+            }),
+            coverage: COVERAGE,
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::after(Span::secs(60), Span::secs(20), 100_000),
+            families: &[&["goodput", "try_rate"], &crate::latencies::FIGURES],
+            formulas: FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
-    const PARAMS: &'static [Param] = RetryStorm::PARAMS;
-    const CHOICES: &[(&str, &[&str])] = &[
-        (
-            "cure",
-            &[
-                "none",
-                "backoff",
-                "backoff with jitter",
-                "retry budget",
-                "deadline",
-                "short queue",
-                "circuit breaker",
-                "all together",
-            ],
-        ),
-        (
-            "mistake",
-            &[
-                "none",
-                "deadline checked too early",
-                "budget per request",
-                "queue too long",
-                "retries skip the breaker",
-            ],
-        ),
-    ];
-    const ZEROS: &[(&str, &str)] =
-        &[("load", "requests only by hand"), ("pause-at", "pauses only by hand")];
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Storms", &["send", "storm", "recovers", "layers"]),
-        ("Fixes at 70 % load", &["back-off", "budget", "deadline", "short-queue", "breaker"]),
-        ("A closer look", &["by-hand", "one-queue"]),
-    ];
-    const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
-    const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const COVERAGE: Coverage = COVERAGE;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const SCENARIO: Scenario = SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("pause the server now", "Does the server catch up afterwards?");
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&["request", "series"]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const SMALL: Option<Small> = Some(Small {
-        parts: "one layer, one retry, a timeout of three times the work, and actions at multiples of the work",
-        preset: Some("by-hand"),
-        params: &[("layers", 1), ("random-work", 0)],
-        budgets: &[],
-        measure: "load",
-    });
-    const MEASURE: Length = Length::after(Span::secs(60), Span::secs(20), 100_000);
-    const FAMILIES: &'static [&'static [&'static str]] =
-        &[&["goodput", "try_rate"], &crate::latencies::FIGURES];
-    const FORMULAS: &'static [Formula] = FORMULAS;
-    const PICTURE: &'static str =
-        "A queue fills with attempts that nobody waits for, and goodput falls to zero";
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         RetryStorm::read(params).checked()
-    }
-
-    fn injected_fault(&self, _: &State) -> Option<Action> {
-        Some(Action::Pause)
     }
 
     fn concerns(&self, law: &str) -> bool {

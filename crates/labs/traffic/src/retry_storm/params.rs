@@ -47,24 +47,29 @@ kernel::params! {
     #[derive(Clone, Debug)]
     pub struct RetryStorm {
         /// The share of the server’s capacity that new requests need. At 0, you send each request.
-        major load: u64 = 30, Linear(0, 100), "Load", "%";
+        major load: u64 = 30, Linear(0, 100), "Load", "%", zero: "requests only by hand";
         /// How often a client sends a request again after a timeout or an error.
         major retries: u8 = 3, Linear(0, 5), "Retries";
         /// What protects the server. Jitter makes the waits of a backoff random.
-        major mitigation as "cure": Mitigation = 0, Mitigation::RANGE, "Fix";
+        major mitigation as "cure": Mitigation = 0, Mitigation::RANGE, "Fix",
+            labels: &["none", "backoff", "backoff with jitter", "retry budget", "deadline", "short queue",
+                "circuit breaker", "all together"];
         /// How long a client waits for the response to one attempt.
         major timeout: Span = 1_000, Log(100, 10_000), "Timeout", "ms";
         /// How long the server stops when it pauses.
         major pause: Span = 3_000, Log(100, 30_000), "Pause", "ms";
         /// A wrong way to build a fix. In this order, they apply to deadline, retry budget, short queue and circuit
         /// breaker.
-        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "deadline checked too early", "budget per request", "queue too long",
+                "retries skip the breaker"];
         /// How many callers a request passes on its way to the server. Each has the same timeout and retries.
         minor layers: u8 = 1, Linear(1, LAYERS as i64), "Layers";
         /// How requests are spread over time. A burst has ten requests on average.
         minor arrivals: Arrivals = 0, Arrivals::RANGE, "Arrivals";
         /// When the server pauses by itself, once. At 0, only you pause it.
-        minor pause_at: Span = 4_000, Linear(0, 20_000), "Pause at", "ms";
+        minor pause_at: Span = 4_000, Linear(0, 20_000), "Pause at", "ms",
+            zero: "pauses only by hand";
         /// How long the server needs for one attempt. With 10 ms, its capacity is 100 attempts a second.
         minor work: Span = 10, Log(10, 1_000), "Work", "ms";
         /// The work of an attempt is exponentially distributed, with the same mean.

@@ -6,19 +6,29 @@ use super::params::{Mitigation, RetryStorm};
 use super::round::Round;
 use kernel::{Frame, Machine, Model, Tone};
 use lab_kit::measure::numbers::{counted, seconds};
-use lab_kit::steps::{Outcome, Script, Steps, Switch, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, Switch, facts, frame};
 
-pub(super) const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "send",
+    script: Some("budget"),
+    param: "cure",
+    buttons: &["request", "series"],
     switch: Some(Switch {
         param: "cure",
         values: [(Mitigation::None as i64, "No fix"), (Mitigation::Deadline as i64, "Deadlines")],
     }),
-    script: Some("budget"),
-    ..Steps::new(outcome, fault, "wasted")
+    outcome,
+    fault,
+    question: "wasted",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 /// Requests go on coming after the pause. Their fate shows that a storm outlasts its cause.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<RetryStorm>(|_, _| Some(Action::Pause));
+    }
     script.settle()?;
     script.act(&Action::Pause.text())?;
     script.act(&Action::Series.text()).or_else(|| script.act(&Action::Request.text()))?;

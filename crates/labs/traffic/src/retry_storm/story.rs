@@ -3,11 +3,12 @@
 use super::lesson;
 use super::properties::{AWAITED, BUDGETED, CLOSES, IN_TIME, OPEN, SAVED, STOPPED};
 use kernel::Machine;
-use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Reaches, Said, Skip, Tab, Touch, Until};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 
 /// The topics with pictures of their own.
 pub const LIMIT: &str = "limit";
@@ -132,27 +133,10 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Retries in five layers",
-        "Backoff is not enough",
-        "A retry budget",
-        "Deadlines",
-        "A queue that is too long",
-        "Emptying the queue",
-        "The load at which it stays down",
-        "Tail latency of one queue",
-    ],
-    &[
-        ("Fewer retries", &["The server recovers within 12 s"]),
-        ("Start a storm", &["At least 200 attempts pile up"]),
-        ("Nearly full", &["At least 1,000 requests are answered", "No request fails"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "fewer-retries",
+        title: "Fewer retries",
         ask: "The server has 40 % load, and pauses once. Change the number of retries so that it recovers within 12 s.",
         task: Task {
             from: "storm&load=40&arrivals=steady",
@@ -161,10 +145,12 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 2_400,
         },
+        goal_texts: &["The server recovers within 12 s"],
         guess: Some(Guess {
             ask: "The server has 40 % load, and pauses for 3 s. Does it recover if clients retry only twice?",
             scene: "storm&load=40&arrivals=steady&retries=2",
             yes: Goal::AtMost("recovery", 12.0),
+            why: "Two retries make three attempts for each request: 120 a second. The server can do only 100.",
         }),
         hint: "In a storm, each request makes 1 + retries attempts. The server can do 100 a second.",
         why: "With one retry, 40 requests make at most 80 attempts a second. The rest of the capacity empties the \
@@ -172,6 +158,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "start-a-storm",
+        title: "Start a storm",
         ask: "This server survives a pause of 1.5 s. Press “Pause the server” up to three times, so \
               that 200 attempts pile up.",
         task: Task {
@@ -181,12 +168,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 3,
             steps: 3_500,
         },
+        goal_texts: &["At least 200 attempts pile up"],
         guess: None,
         hint: "Pause the server again before its queue is empty.",
         why: "The queue grew beyond one timeout of work. From then on, the retries alone kept it growing.",
     },
     Challenge {
         key: "nearly-full",
+        title: "Nearly full",
         ask: "The server has 95 % load, and pauses once. Choose a fix so that 1,000 requests are \
               answered, and none fails.",
         task: Task {
@@ -196,30 +185,18 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 5_000,
         },
+        goal_texts: &["At least 1,000 requests are answered", "No request fails"],
         guess: Some(Guess {
             ask: "The server has 95 % load, and pauses for 3 s. Does it recover with a retry budget of 10 %?",
             scene: "storm&load=95&arrivals=steady&cure=budget",
             yes: Goal::AtMost("recovery", 25.0),
+            why: "The budget adds a tenth to 95 requests. That makes 104.5 attempts a second, and the server can do 100.",
         }),
         hint: "Some fixes recover quickly by failing many requests. Which fix wastes no work, and forbids no retry?",
         why: "With deadlines, all the capacity goes to clients that still wait. A breaker or a short queue empties \
               the queue sooner, but fails hundreds of requests.",
     },
 ];
-
-pub const ANSWERS: &[(&str, &str)] = &[
-    (
-        "fewer-retries",
-        "Two retries make three attempts for each request: 120 a second. The server can do only 100.",
-    ),
-    (
-        "nearly-full",
-        "The budget adds a tenth to 95 requests. That makes 104.5 attempts a second, and the server can do 100.",
-    ),
-];
-
-pub const SCENARIO: Scenario =
-    Scenario::new("load pause pause-at arrivals work random-work", &[Work::Count("answered")]);
 
 const fn shield(under: &'static str, say: &'static str) -> Safeguard {
     const WAY: &[Go] = &[From("storm&load=70"), Judged(AWAITED)];
@@ -275,15 +252,29 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
 ];
 
-pub(super) const PLAY: Play = Play {
-    preset: "send",
-    param: "cure",
-    tested_by: &[
-        (AWAITED, &[Seen(SAVED), Seen(STOPPED)]),
-        (BUDGETED, &[Seen(SAVED), Seen(STOPPED)]),
-        (IN_TIME, &[Counted("answered", 1)]),
-        (OPEN, &[Seen(STOPPED), Seen(CLOSES)]),
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: AWAITED, by: &[Seen(SAVED), Seen(STOPPED)] },
+    Tested { law: BUDGETED, by: &[Seen(SAVED), Seen(STOPPED)] },
+    Tested { law: IN_TIME, by: &[Counted("answered", 1)] },
+    Tested { law: OPEN, by: &[Seen(STOPPED), Seen(CLOSES)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Retries in five layers",
+        "Backoff is not enough",
+        "A retry budget",
+        "Deadlines",
+        "A queue that is too long",
+        "Emptying the queue",
+        "The load at which it stays down",
+        "Tail latency of one queue",
     ],
+    scenario: Scenario::new(
+        "load pause pause-at arrivals work random-work",
+        &[Work::Count("answered")],
+    ),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

@@ -40,7 +40,8 @@ kernel::params! {
         minor disk: Span = 8, Range::Linear(0, 200), "forced write", "ms";
         /// The mean time until a crashed server restarts and a partition heals. With zero,
         /// nothing is repaired by itself.
-        minor repair: Span = 0, Range::Linear(0, 60_000), "repair after", "ms";
+        minor repair: Span = 0, Range::Linear(0, 60_000), "repair after", "ms",
+            zero: "no automatic repair";
     }
 }
 

@@ -3,69 +3,47 @@
 use super::model::{CommitRace, State};
 use super::score::Score;
 use super::{lesson, metrics, params, presets, properties};
-use crate::cluster::{Action, Power};
-use crate::shop::COORDINATOR;
-use crate::two_phase_commit::rules::TwoPhase;
 use kernel::sweep::Length;
-use kernel::{Param, Span, Stop, Time};
-use lab_kit::guide::Usage;
+use kernel::{Span, Stop, Time};
 use lab_kit::measure::numbers::counted;
-use lab_kit::{Card, Data, Lab, Lesson, Preset};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 impl Lab for CommitRace {
-    const CARD: Card = Card {
-        slug: "commit-race",
-        title: lesson::TITLE,
-        question: "What do two-phase commit, three-phase commit and a saga each pay for the same \
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "commit-race",
+            title: lesson::TITLE,
+            question: "What do two-phase commit, three-phase commit and a saga each pay for the same \
                    orders under the same faults?",
-        chapter: crate::TITLE,
-        injected_fault: "Crashes the coordinator in all three shops",
-        check: None,
-    };
-    const PARAMS: &'static [Param] = params::PARAMS;
-    const CHOICES: &[(&str, &[&str])] = &[
-        ("conflict", &["refuse the order", "wait for the lock"]),
-        ("detector", &["perfect", "timeouts"]),
-    ];
-    const ZEROS: &[(&str, &str)] = &[
-        ("order-every", "orders only by hand"),
-        ("patience", "customers never retry"),
-        ("back-after", "riders do not come back"),
-        ("repair", "no automatic repair"),
-    ];
-    const PRESETS: &'static [Preset] = presets::PRESETS;
-    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
-        "split",
-        "In two-phase commit, a participant that has voted yes never decides alone. It keeps its lock until the \
-         partition heals, and then does what the coordinator has decided.",
-    )];
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const COVERAGE: lab_kit::check::Coverage = crate::shop::COVERAGE;
-    const GUIDE: lab_kit::guide::Guide = super::story::GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const SCENARIO: lab_kit::guide::Scenario = super::story::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("crash all three coordinators", "Which shop still ends its order?");
-    const FIRST_TRY_AFTER: Option<&'static str> = Some("votes yes");
-    const USAGE: Usage =
-        super::play::STEPS.with(Usage::of(&["restart |order ramen", "order tacos"]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
-    const FAMILIES: &'static [&'static [&'static str]] = metrics::FAMILIES;
-    const MEASURE: Length = Length {
-        warm_up: Span::ZERO,
-        stop: Stop { at: Time::from_micros(30_000_000), steps: 30_000 },
+            chapter: crate::TITLE,
+            check: None,
+            ..Card::NONE
+        },
+        params: params::PARAMS,
+        presets: presets::PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: super::story::GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            coverage: crate::shop::COVERAGE,
+            trials: super::trials::TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length {
+                warm_up: Span::ZERO,
+                stop: Stop { at: Time::from_micros(30_000_000), steps: 30_000 },
+            },
+            families: metrics::FAMILIES,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
     };
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<CommitRace, String> {
         Ok(CommitRace::of(params))
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action<TwoPhase>> {
-        let is_up = |node: &u8| state.two.state.server(*node).power != Power::Down;
-        let mut nodes = std::iter::once(COORDINATOR).chain(self.two.protocol.shop.services());
-        nodes.find(is_up).map(Action::Crash)
     }
 
     fn warning(&self, state: &State, law: &str) -> Option<String> {

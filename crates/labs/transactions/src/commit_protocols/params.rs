@@ -17,13 +17,15 @@ kernel::params! {
         minor presume: Presumption = 1, Presumption::RANGE, "presume";
         /// Three-phase commit: how servers learn of a crash. Perfect: they are told of every crash,
         /// and only of crashes. Timeouts: they treat silence as a crash.
-        major detector: Detector = 0, Detector::RANGE, "failure detector";
+        major detector: Detector = 0, Detector::RANGE, "failure detector",
+            labels: &["perfect", "timeouts"];
         /// Saga. Orchestrated: the coordinator asks one participant after the other. Choreographed:
         /// each participant tells the next.
         major style: Style = 0, Style::RANGE, "style";
         /// What happens to an order that needs something which another order has locked: it is
         /// refused, or it waits. A saga locks nothing.
-        minor conflict: bool = 1, Range::Choice(&["refuse", "wait"]), "locked rows";
+        minor conflict: bool = 1, Range::Choice(&["refuse", "wait"]), "locked rows",
+            labels: &["refuse the order", "wait for the lock"];
         /// How long the coordinator waits for responses before it gives up; a saga’s waits four times
         /// as long. With the perfect detector, also how long after a crash the servers are told.
         major time_out: u16 = 400, Range::Linear(20, 5_000), "timeout", "ms";

@@ -2,23 +2,36 @@
 
 use super::model::{CommitRace, PerShop, Shop};
 use super::racer::Racer;
-use crate::cluster::{Event, Fact, Period, Power, Protocol, State};
+use crate::cluster::{Action, Event, Fact, Period, Power, Protocol, State};
 use crate::shop::outcomes::reached;
 use crate::shop::play::{self, Answer, named, order_until};
 use crate::shop::{self, COORDINATOR, CustomerFact, Number, Order, served};
 use crate::two_phase_commit::rules::TwoPhase;
 use crate::{saga, three_phase_commit, two_phase_commit};
 use kernel::{Frame, Machine, Model, Tone};
-use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{LabLink, Outcome, Play, Script, facts, frame};
 
-pub(super) const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "by-hand",
     script: Some("one-order"),
-    checked_in: Some(("two-phase-commit", two_phase_commit::HALF_DONE_QUESTION)),
-    ..Steps::new(outcome, fault, "half-done")
+    param: "detector",
+    buttons: &["restart |order ramen", "order tacos"],
+    outcome,
+    fault,
+    question: "half-done",
+    checked_in: Some(LabLink {
+        slug: "two-phase-commit",
+        text: two_phase_commit::HALF_DONE_QUESTION,
+    }),
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 /// The coordinators crash when every service has voted yes, in both shops that vote.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let shop = script.frame::<CommitRace>()?.model.two.protocol.shop;
     let all = usize::from(shop.services);
@@ -27,6 +40,12 @@ fn fault(script: &mut Script) -> Option<String> {
     })?;
     script.act("crash 0")?;
     Some("Crash the coordinators".to_owned())
+}
+
+fn plain_fault(lab: &CommitRace, state: &super::model::State) -> Option<Action<TwoPhase>> {
+    let is_up = |node: &u8| state.two.state.server(*node).power != Power::Down;
+    let mut nodes = std::iter::once(COORDINATOR).chain(lab.two.protocol.shop.services());
+    nodes.find(is_up).map(Action::Crash)
 }
 
 fn in_doubt<P: Protocol>(state: &State<P>) -> usize {

@@ -2,11 +2,12 @@
 
 use super::lesson;
 use super::properties::{SAGA_IS_WHOLE, SAGA_UNDOES, THREE_IS_WHOLE, TWO_IS_WHOLE};
-use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Tested;
 
 /// A scene with a single order, in which nothing fails or is repaired by itself.
 macro_rules! one_order {
@@ -130,32 +131,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &["All coordinators crash", "One rider", "Five participants", "A bad network"],
-    &[
-        (
-            "Only the saga commits",
-            &[
-                "The saga commits the order",
-                "Two-phase commit does not commit it",
-                "Three-phase commit does not commit it",
-            ],
-        ),
-        ("Half an order", &[]),
-        (
-            "Far apart",
-            &[
-                "Two-phase commit commits the order",
-                "Three-phase commit commits it",
-                "The saga commits it",
-            ],
-        ),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "saga-alone",
+        title: "Only the saga commits",
         ask: "Crash one server so that only the saga commits this order.",
         task: Task {
             from: one_order!(),
@@ -168,6 +147,11 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 120,
         },
+        goal_texts: &[
+            "The saga commits the order",
+            "Two-phase commit does not commit it",
+            "Three-phase commit does not commit it",
+        ],
         guess: None,
         hint: "The saga is finished with one participant before that participant has voted in the other shops.",
         why: "A saga needs each server only for its own step. The other protocols need every \
@@ -175,6 +159,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "split",
+        title: "Half an order",
         ask: "Partition at most two links so that one shop ends with half an order.",
         task: Task {
             from: one_order!("detector=time-outs"),
@@ -183,10 +168,13 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 150,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "A participant is partitioned after its vote. Does two-phase commit end with half an order?",
             scene: "cut-off",
             yes: Goal::Break(TWO_IS_WHOLE),
+            why: "In two-phase commit, a participant that has voted yes never decides alone. It keeps its lock until the \
+         partition heals, and then does what the coordinator has decided.",
         }),
         hint: "Partition one participant from both other servers while the pre-commit is on its way.",
         why: "Three-phase commit decides on both sides of a partition. The other two protocols \
@@ -194,6 +182,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "far-apart",
+        title: "Far apart",
         ask: "These servers are far apart, and two-phase commit aborts the order. Change one parameter \
               so that all three shops commit it.",
         task: Task {
@@ -207,6 +196,11 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 200,
         },
+        goal_texts: &[
+            "Two-phase commit commits the order",
+            "Three-phase commit commits it",
+            "The saga commits it",
+        ],
         guess: None,
         hint: "A request and its response take more than 500 ms.",
         why: "The timeout must be longer than a round trip. Locks are then held for several long round trips, so \
@@ -222,19 +216,23 @@ const SAFEGUARDS: &[Safeguard] = &[Safeguard {
     without: STORY[5],
 }];
 
-pub(super) const SCENARIO: Scenario = Scenario::new(
-    crate::shop::SCENARIO_PARAMS,
-    &[Work::Count("two_committed"), Work::Count("three_committed"), Work::Count("saga_committed")],
-);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: TWO_IS_WHOLE, by: &[Counted("two_committed", 1)] },
+    Tested { law: THREE_IS_WHOLE, by: &[Counted("three_committed", 1)] },
+    Tested { law: SAGA_IS_WHOLE, by: &[Counted("saga_committed", 1), Seen(SAGA_UNDOES)] },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "detector",
-    tested_by: &[
-        (TWO_IS_WHOLE, &[Counted("two_committed", 1)]),
-        (THREE_IS_WHOLE, &[Counted("three_committed", 1)]),
-        (SAGA_IS_WHOLE, &[Counted("saga_committed", 1), Seen(SAGA_UNDOES)]),
-    ],
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &["All coordinators crash", "One rider", "Five participants", "A bad network"],
+    scenario: Scenario::new(
+        crate::shop::SCENARIO_PARAMS,
+        &[
+            Work::Count("two_committed"),
+            Work::Count("three_committed"),
+            Work::Count("saga_committed"),
+        ],
+    ),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

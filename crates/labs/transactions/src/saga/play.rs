@@ -2,23 +2,35 @@
 
 use super::Saga;
 use super::journal::Mark;
-use super::properties::store;
+use super::properties::{is_half_done, numbers, store};
 use super::protocol::{Memory, Message, ProtocolFact};
 use super::rules::Sagas;
-use crate::cluster::{Envelope, Event, Fact, Node, State};
+use crate::cluster::{Action, Envelope, Event, Fact, Node, Power, State};
 use crate::shop::play::{self, Answer, named, news, order_until};
-use crate::shop::{self, Customers, Number, Order, Service};
+use crate::shop::{self, COORDINATOR, Customers, Number, Order, Service};
 use kernel::{Frame, Machine, Tone, UserAction};
-use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
-pub(super) const STEPS: Steps =
-    Steps { script: Some("orchestrated"), ..Steps::new(outcome, fault, "ends") };
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("orchestrated"),
+    param: "style",
+    buttons: &["restart |order ramen", "order tacos"],
+    outcome,
+    fault,
+    question: "ends",
+    tested: super::story::TESTED,
+    ..Play::NONE
+};
 
 const INVENTORY: Node = Service::Inventory.node();
 const DELIVERY: Node = Service::Delivery.node();
 
 /// An order finds no rider when it has taken its dish. A user who has seen that also loses the compensation.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let frame = script.frame::<Saga>()?;
     let shop = frame.model.protocol.shop;
@@ -44,6 +56,16 @@ fn fault(script: &mut Script) -> Option<String> {
         if is_lost { "Lose the next compensation" } else { "Order when no rider is left" }
             .to_owned(),
     )
+}
+
+fn plain_fault(lab: &Saga, state: &State<Sagas>) -> Option<Action<Sagas>> {
+    let shop = &lab.protocol.shop;
+    let is_up = |node: &u8| state.server(*node).power != Power::Down;
+    let half = numbers(lab, state).into_iter().any(|number| is_half_done(lab, state, number));
+    // An order that is half done still needs the last service.
+    let first = if half { shop.services } else { 1 };
+    let nodes = [first, shop.services, COORDINATOR].into_iter().chain(shop.services());
+    nodes.into_iter().find(is_up).map(Action::Crash)
 }
 
 fn customers(state: &State<Sagas>) -> Option<&Customers> {

@@ -8,11 +8,15 @@ macro_rules! one_order {
 }
 
 lab_kit::presets! { super::rules::PARAMS;
+    ["Steps and compensations"]
     "orchestrated", "Orchestrated",
         "services=3&riders=1&order-every=900&back-after=2500&refusals=0&seed=4",
         "An order takes a dish, a rider and money, one after the other. There is only one rider. \
          An order that finds no rider gives its dish back, but meanwhile the dish was gone for \
          everybody.";
+    "by-hand", "Place an order",
+        "dishes=2&stock=3&riders=1&at-once=1&order-every=0&patience=0&back-after=0&refusals=0&seed=1",
+        "Order a dish. Step 1 takes the dish, and step 2 sends a rider. There is only one rider.";
     "choreographed", "Choreographed",
         "style=choreographed&services=3&riders=1&order-every=900&back-after=2500&refusals=0\
          &seed=4",
@@ -23,6 +27,12 @@ lab_kit::presets! { super::rules::PARAMS;
         "Order 1 takes the last dish, but the DeliveryService refuses it. Meanwhile order 2 is \
          refused because the dish is gone. Then the dish is back.",
         &[(1, 0, "order ramen"), (2, 0, "order ramen")];
+    "one-order", "One order", one_order!("refusals=100&seed=2"),
+        "A single order, and nothing fails by itself. Deliver, drop or duplicate its messages, and \
+         crash any server. Or let Check try every possibility.",
+        &[(1, 0, "order ramen")];
+
+    ["Faults"]
     "bad-network", "A bad network", "order-every=1200&jitter=200&loss=100&copies=50&seed=6",
         "One message in ten is lost, one in twenty arrives twice, and late ones are overtaken. \
          Servers resend a message until it is answered, and do each step only once.";
@@ -32,10 +42,8 @@ lab_kit::presets! { super::rules::PARAMS;
     "crashes", "Crashes and repairs", "order-every=700&repair=2000&seed=5",
         "Crash any server, and it restarts after a while. Until then, orders that need it stay \
          half done, but no order waits for a lock.";
-    "one-order", "One order", one_order!("refusals=100&seed=2"),
-        "A single order, and nothing fails by itself. Deliver, drop or duplicate its messages, and \
-         crash any server. Or let Check try every possibility.",
-        &[(1, 0, "order ramen")];
+
+    ["Mistakes"]
     "keyless", "No idempotency key",
         one_order!("mistake=keyless&refusals=100&seed=1&cues=A_.n5cF_F_.n5cFX_.5sc0F1_F_.n5cFX_F"),
         "A response is late, so the coordinator resends its request. The participant does not look at the order’s \
@@ -61,7 +69,4 @@ lab_kit::presets! { super::rules::PARAMS;
         "The coordinator asks for a step before it has written that the order began. Then it \
          crashes, and forgets the order. A dish stays taken. Restart the coordinator and see what \
          it answers.";
-    "by-hand", "Place an order",
-        "dishes=2&stock=3&riders=1&at-once=1&order-every=0&patience=0&back-after=0&refusals=0&seed=1",
-        "Order a dish. Step 1 takes the dish, and step 2 sends a rider. There is only one rider.";
 }

@@ -61,10 +61,13 @@ kernel::params! {
         /// How long the coordinator waits for a step before it undoes the order, that step
         /// included. With zero, it waits for ever. If the style is choreographed, no server gives
         /// up.
-        minor give_up: u16 = 0, Range::Linear(0, 10_000), "step timeout", "ms";
+        minor give_up: u16 = 0, Range::Linear(0, 10_000), "step timeout", "ms",
+            zero: "the coordinator never gives up";
         /// Breaks one rule. Without an idempotency key, a participant repeats a step that is resent. A tombstone is the
         /// note of a compensation. Logging a step means that its record is on disk.
-        major mistake: Mistake = 0, Mistake::RANGE, "mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "mistake",
+            labels: &["none", "no idempotency key", "compensation sent once", "responds before logging",
+                "no tombstone", "coordinator logs too late"];
     }
 }
 

@@ -5,11 +5,12 @@ use super::properties::{
     ALL_DONE, ALL_UNDONE, ANSWERS_ARE_TRUE, COMPENSATIONS_ONCE, HALF_DONE, STEPS_ONCE,
     WHAT_ENDED_IS_WHOLE,
 };
-use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{Do, From, Judged, Lose, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::Seen;
+use lab_kit::play::Tested;
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("undo order 1"),
@@ -132,21 +133,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "A participant crashes",
-        "Choreography",
-        "No idempotency key",
-        "A compensation overtakes",
-        "Every order of events",
-        "A bad network",
-    ],
-    &[("A step done twice", &[]), ("An abandoned dish", &[]), ("A slow step", &[])],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "twice",
+        title: "A step done twice",
         ask: "These participants do not recognise a resent request. Lose one message so that a step is done twice.",
         task: Task {
             from: "one-order&mistake=keyless",
@@ -155,11 +145,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "These participants do not recognise a resent request. A response is late, but no message is \
                   lost. Is a step done twice?",
             scene: "keyless",
             yes: Goal::Break(STEPS_ONCE),
+            why: "The coordinator cannot tell a late response from a lost request, so it resends the request. The \
+         participant does not recognise the duplicate, and takes a second dish.",
         }),
         hint: "The coordinator resends a request when no response comes. Was the step done by then?",
         why: "The coordinator cannot tell a lost request from a lost response. It must resend, so each step must \
@@ -167,6 +160,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "abandoned",
+        title: "An abandoned dish",
         ask: "No rider is available, and compensations are sent only once. Lose one message so \
               that the dish never comes back.",
         task: Task {
@@ -176,6 +170,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Requests for steps are resent. Wait until the coordinator cancels the order.",
         why: "Nothing undoes a failed compensation. So the coordinator must resend it until it \
@@ -183,6 +178,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "patient",
+        title: "A slow step",
         ask: "This coordinator undoes an order that is only slow. Change one parameter so that the \
               order is done.",
         task: Task {
@@ -192,6 +188,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 200,
         },
+        goal_texts: &[],
         guess: None,
         hint: "A request and its response take more than 400 ms together.",
         why: "A timeout does not mean that the step failed. A coordinator that gives up too soon undoes good orders.",
@@ -220,20 +217,29 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
 ];
 
-pub(super) const SCENARIO: Scenario =
-    Scenario::new(crate::shop::SCENARIO_PARAMS, &[Work::Count("committed")]);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: WHAT_ENDED_IS_WHOLE, by: &[Seen(HALF_DONE), Seen(ALL_DONE), Seen(ALL_UNDONE)] },
+    Tested { law: ANSWERS_ARE_TRUE, by: &[Seen(ALL_DONE), Seen(ALL_UNDONE)] },
+    Tested { law: STEPS_ONCE, by: &[Seen("A participant recognises a resent request")] },
+    Tested { law: COMPENSATIONS_ONCE, by: &[Seen("A participant recognises a resent request")] },
+    Tested {
+        law: "No dish or rider is lost or duplicated",
+        by: &[Seen(ALL_DONE), Seen(ALL_UNDONE)],
+    },
+    Tested { law: "No rider has two orders at once", by: &[Seen(ALL_DONE)] },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "style",
-    tested_by: &[
-        (WHAT_ENDED_IS_WHOLE, &[Seen(HALF_DONE), Seen(ALL_DONE), Seen(ALL_UNDONE)]),
-        (ANSWERS_ARE_TRUE, &[Seen(ALL_DONE), Seen(ALL_UNDONE)]),
-        (STEPS_ONCE, &[Seen("A participant recognises a resent request")]),
-        (COMPENSATIONS_ONCE, &[Seen("A participant recognises a resent request")]),
-        ("No dish or rider is lost or duplicated", &[Seen(ALL_DONE), Seen(ALL_UNDONE)]),
-        ("No rider has two orders at once", &[Seen(ALL_DONE)]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "A participant crashes",
+        "Choreography",
+        "No idempotency key",
+        "A compensation overtakes",
+        "Every order of events",
+        "A bad network",
     ],
+    scenario: Scenario::new(crate::shop::SCENARIO_PARAMS, &[Work::Count("committed")]),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

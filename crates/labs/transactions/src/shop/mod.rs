@@ -28,6 +28,7 @@ pub use params::Shop;
 pub use stock::{Row, Shortage, Table};
 
 use crate::cluster::Node;
+use lab_kit::check::{BudgetName, FaultParam};
 
 /// The parameters of the shop and its network that belong to a lab's [scenario](lab_kit::guide::Scenario).
 pub(crate) const SCENARIO_PARAMS: &str = "services dishes stock riders at-once order-every patience \
@@ -45,10 +46,15 @@ pub(crate) const SMALL: lab_kit::check::Small = lab_kit::check::Small {
 /// The size and the faults of a shop.
 pub(crate) const COVERAGE: lab_kit::check::Coverage = lab_kit::check::Coverage {
     size: &["services", "dishes", "at-once"],
-    workload: &[("orders", "order")],
-    faults: &[("crashes", "crash"), ("partitions", "partition")],
-    budget_keys: &[("partitions", "cuts")],
-    fault_params: &[("loss", "lost messages"), ("copies", "duplicated messages")],
+    budgets: &[
+        BudgetName::work("orders", "order"),
+        BudgetName::fault("crashes", "crash"),
+        BudgetName::fault("partitions", "partition").with_key("cuts"),
+    ],
+    fault_params: &[
+        FaultParam { param: "loss", budget: "lost messages" },
+        FaultParam { param: "copies", budget: "duplicated messages" },
+    ],
     ..lab_kit::check::Coverage::NONE
 };
 

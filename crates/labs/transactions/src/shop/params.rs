@@ -42,13 +42,16 @@ kernel::params! {
         /// How many orders may be open at the same time.
         minor at_once: u8 = 2, Range::Linear(1, 4), "orders at once";
         /// The mean time between two orders. With zero, you place them yourself.
-        major order_every: u16 = 600, Range::Linear(0, 5_000), "an order every", "ms";
+        major order_every: u16 = 600, Range::Linear(0, 5_000), "an order every", "ms",
+            zero: "orders only by hand";
         /// How long a customer waits for a response before it retries. With zero, a customer never
         /// retries.
-        minor patience: u16 = 1_500, Range::Linear(0, 10_000), "customer retries after", "ms";
+        minor patience: u16 = 1_500, Range::Linear(0, 10_000), "customer retries after", "ms",
+            zero: "customers never retry";
         /// How long it takes until a rider is back and a dish is cooked again. With zero, that
         /// never happens.
-        minor back_after: u16 = 1_200, Range::Linear(0, 10_000), "rider back after", "ms";
+        minor back_after: u16 = 1_200, Range::Linear(0, 10_000), "rider back after", "ms",
+            zero: "riders do not come back";
         /// How many of a thousand orders a participant refuses for a reason of its own. A dish is
         /// burnt, for example, or a card is declined.
         minor refusals: u16 = 30, Range::Linear(0, 1_000), "orders refused", "‰";

@@ -5,7 +5,7 @@ use super::{
 };
 use crate::cluster::{Cluster, Envelope, Event, Fact, Node, Power, Protocol, State};
 use kernel::{Frame, Model, Tone};
-use lab_kit::steps::{Outcome, Script, facts};
+use lab_kit::play::{Outcome, Script, facts};
 
 /// What the customer of an order was told, if anything.
 pub(crate) type Answer = Option<super::Outcome>;
@@ -153,7 +153,7 @@ pub(crate) fn unanswered(order: Order, result: Answer, obstacle: &str) -> Outcom
 #[track_caller]
 pub(crate) fn assert_says<L: lab_kit::Listed>(scene: &str, presses: &[&str], words: &str) {
     let entry = lab_kit::testing::entry::<L>();
-    let (steps, mut run) = (lab_kit::steps::Steps::of(entry).unwrap(), entry.run(scene).unwrap());
+    let (steps, mut run) = (entry.steps().unwrap(), entry.run(scene).unwrap());
     for press in presses {
         if *press == "wait" {
             run.advance(kernel::Time::END, 1_000);

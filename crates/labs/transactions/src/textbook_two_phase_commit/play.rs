@@ -1,23 +1,30 @@
 //! The three steps of *Play*: take a step of the specification, let a manager abort, and ask whether two can disagree.
 
-use super::model::{Fact, TextbookTwoPhaseCommit as Lab, is_undecided};
-use super::spec::{Action, Layout, Message, Rm, RmState};
+use super::model::{
+    Fact, State, TextbookTwoPhaseCommit, TextbookTwoPhaseCommit as Lab, is_undecided,
+};
+use super::spec::{Action, Layout, Message, Rm, RmState, TmState};
 use super::words::{self, manager};
 use kernel::{Frame, Machine, Tone};
-use lab_kit::guide::Usage;
-use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
-const STEPS: Steps =
-    Steps { script: Some("the-seed-draws"), ..Steps::new(outcome, fault, "disagree") };
-
-/// A button for each of two managers. The first also commits, once that is allowed. The picture has all steps.
-pub(super) const USAGE: Usage = STEPS.with(Usage::of(&[
-    "commit:1|abort:1|prepare:1|tm-commit|hear:1",
-    "commit:2|abort:2|prepare:2|hear:2",
-]));
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("the-seed-draws"),
+    param: "managers",
+    buttons: &["commit:1|abort:1|prepare:1|tm-commit|hear:1", "commit:2|abort:2|prepare:2|hear:2"],
+    outcome,
+    fault,
+    question: "disagree",
+    tested: super::story::TESTED,
+    ..Play::NONE
+};
 
 /// The last manager that has not voted aborts, or else the transaction manager does. All others still try to commit.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     let frame = script.frame::<Lab>()?;
     let working = frame.model.spec.everybody().filter(|rm| frame.state.rm(*rm) == RmState::Working);
     let (action, label) = match working.max() {
@@ -29,6 +36,20 @@ fn fault(script: &mut Script) -> Option<String> {
         script.act(&words::write(action))?;
     }
     Some(label)
+}
+
+fn plain_fault(lab: &TextbookTwoPhaseCommit, state: &State) -> Option<Action> {
+    if is_undecided(state) {
+        return Some(if lab.spec.is_guarded { Action::TmAbort } else { Action::TmCommit });
+    }
+    let first = |is| lab.spec.first(state, is);
+    Some(match (state.tm(), first(RmState::Working)) {
+        (TmState::Committed, Some(rm)) => Action::RmChooseToAbort(rm),
+        (TmState::Committed, None) => {
+            Action::RmRcvCommitMsg(first(RmState::Committed).unwrap_or(0))
+        }
+        _ => Action::RmRcvAbortMsg(first(RmState::Aborted).unwrap_or(0)),
+    })
 }
 
 /// The next step that changes something, with an abort as the last resort.

@@ -2,11 +2,12 @@
 
 use super::lesson;
 use super::properties::{CAN_ABORT, CAN_COMMIT, CONSISTENT, IMPLEMENTS};
-use lab_kit::guide::Evidence::Counted;
 use lab_kit::guide::Go::{Do, From, Rest, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::Counted;
+use lab_kit::play::Tested;
 
 const TWO: &str = "managers=2";
 
@@ -101,20 +102,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "Take the steps yourself",
-        "An abort after all are prepared",
-        "The published 288 states",
-        "Identical managers",
-        "A commit that does not wait",
-    ],
-    &[("All commit", &[]), ("Make them disagree", &[]), ("Abort anyway", &[])],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "all-commit",
+        title: "All commit",
         ask: "Take the steps yourself. Make both managers commit, in seven steps.",
         task: Task {
             from: TWO,
@@ -123,6 +114,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 7,
             steps: 50,
         },
+        goal_texts: &[],
         guess: None,
         hint: "The transaction manager must receive each “prepared” before it may commit.",
         why: "Each manager prepares, has its vote received, and receives the decision. With the decision itself, \
@@ -130,6 +122,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "disagree",
+        title: "Make them disagree",
         ask: "This transaction manager does not wait for all. Make one manager commit and another \
               abort, in three steps.",
         task: Task {
@@ -139,6 +132,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 3,
             steps: 50,
         },
+        goal_texts: &[],
         guess: None,
         hint: "A manager that has not prepared may abort by itself.",
         why: "Only a prepared manager has given up its right to abort. So a commit must wait until \
@@ -146,6 +140,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "abort-anyway",
+        title: "Abort anyway",
         ask: "Both managers are prepared. Make both abort, in three steps.",
         task: Task {
             from: "managers=2&cues=Sprepare%3A1_Sprepare%3A2",
@@ -154,11 +149,14 @@ const CHALLENGES: &[Challenge] = &[
             moves: 3,
             steps: 50,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "All managers are prepared, and the transaction manager knows it. Can the \
                   transaction still abort?",
             scene: "abort-after-all-prepared",
             yes: Goal::See(CAN_ABORT),
+            why: "The rule only says when a commit is allowed. Until it has decided, the transaction manager \
+         may always abort, as a real one does after a crash.",
         }),
         hint: "A prepared manager cannot abort by itself. Which server still can?",
         why: "Only the transaction manager can release a prepared manager. If it never decides, \
@@ -182,15 +180,24 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
 ];
 
-pub(super) const SCENARIO: Scenario = Scenario::new("managers steps", &[Work::Seen(CAN_COMMIT)]);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: CONSISTENT, by: &[Counted("committed", 1), Counted("aborted", 1)] },
+    Tested {
+        law: IMPLEMENTS,
+        by: &[Counted("prepared", 1), Counted("committed", 1), Counted("aborted", 1)],
+    },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "managers",
-    tested_by: &[
-        (CONSISTENT, &[Counted("committed", 1), Counted("aborted", 1)]),
-        (IMPLEMENTS, &[Counted("prepared", 1), Counted("committed", 1), Counted("aborted", 1)]),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "Take the steps yourself",
+        "An abort after all are prepared",
+        "The published 288 states",
+        "Identical managers",
+        "A commit that does not wait",
     ],
+    scenario: Scenario::new("managers steps", &[Work::Seen(CAN_COMMIT)]),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

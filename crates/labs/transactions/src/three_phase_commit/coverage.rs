@@ -1,10 +1,14 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{BudgetName, Coverage, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
-    faults: &[("crashes", "crash"), ("restarts", "restart"), ("partitions", "partition")],
-    budget_keys: &[("partitions", "cuts")],
+    budgets: &[
+        BudgetName::work("orders", "order"),
+        BudgetName::fault("crashes", "crash"),
+        BudgetName::fault("restarts", "restart"),
+        BudgetName::fault("partitions", "partition").with_key("cuts"),
+    ],
     mistakes: &[
         Mistake::new("detector=time-outs", "perfect", "Servers treat silence as a crash."),
         Mistake::new(

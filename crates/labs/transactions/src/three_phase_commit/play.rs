@@ -3,18 +3,31 @@
 use super::ThreePhaseCommit;
 use super::properties::participant;
 use super::protocol::{Memory, ProtocolFact, Stage, Why};
-use crate::cluster::{Node, Power};
+use super::rules::ThreePhase;
+use crate::cluster::{Action, Node, Power, State};
 use crate::shop::outcomes::reached;
 use crate::shop::play::{self, Answer, named, news, order_until};
 use crate::shop::{self, COORDINATOR, Number, Order, Service};
-use kernel::{Frame, Machine, Tone};
-use lab_kit::steps::{Outcome, Script, Steps, frame};
+use kernel::{Frame, Machine, Model, Tone};
+use lab_kit::play::{Outcome, Play, Script, frame};
 
-pub(super) const STEPS: Steps =
-    Steps { script: Some("three-phase"), ..Steps::new(outcome, fault, "blocked") };
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("three-phase"),
+    param: "detector",
+    buttons: &["restart |order ramen", "order tacos"],
+    outcome,
+    fault,
+    question: "blocked",
+    tested: super::story::TESTED,
+    ..Play::NONE
+};
 
 /// The coordinator crashes between its pre-commit and its commit, where the extra phase pays off.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let shop = script.frame::<ThreePhaseCommit>()?.model.protocol.shop;
     order_until::<ThreePhaseCommit>(script, &shop, |frame| {
@@ -25,6 +38,12 @@ fn fault(script: &mut Script) -> Option<String> {
     })?;
     script.act("crash 0")?;
     Some("Crash the coordinator".to_owned())
+}
+
+fn plain_fault(lab: &ThreePhaseCommit, state: &State<ThreePhase>) -> Option<Action<ThreePhase>> {
+    let crash = |node| Action::Crash(node);
+    let mut servers = COORDINATOR..=lab.protocol.shop.services;
+    servers.find(|node| lab.accepts(state, &crash(*node))).map(crash)
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

@@ -52,19 +52,23 @@ kernel::params! {
     struct Own {
         /// How servers learn that another one has crashed. Perfect: they are told of every crash,
         /// and only of crashes. Timeouts: they treat silence as a crash.
-        major detector: Detector = 0, Detector::RANGE, "failure detector";
+        major detector: Detector = 0, Detector::RANGE, "failure detector",
+            labels: &["perfect", "timeouts"];
         /// What happens to an order that needs something which another order has locked: it is
         /// refused, or it waits.
-        minor conflict: bool = 1, Range::Choice(&["refuse", "wait"]), "locked rows";
+        minor conflict: bool = 1, Range::Choice(&["refuse", "wait"]), "locked rows",
+            labels: &["refuse the order", "wait for the lock"];
         /// Perfect detector: how long after a crash the other servers are told. Timeouts: how long
         /// a server waits for a response before it treats the silence as a crash.
         major time_out: u16 = 400, Range::Linear(20, 5_000), "timeout", "ms";
         /// How often a server resends what was not answered. With zero, it never does, which is
         /// enough where no message is lost.
-        minor ask_every: u16 = 300, Range::Linear(0, 5_000), "resend every", "ms";
+        minor ask_every: u16 = 300, Range::Linear(0, 5_000), "resend every", "ms",
+            zero: "no resends";
         /// Breaks one rule. A participant that loses the coordinator decides by itself. Or a backup coordinator commits
         /// before all others are pre-committed.
-        major mistake: Mistake = 0, Mistake::RANGE, "mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "mistake",
+            labels: &["none", "a participant decides alone", "backup commits too early"];
     }
 }
 

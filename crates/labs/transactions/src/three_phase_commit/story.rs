@@ -2,11 +2,12 @@
 
 use super::lesson;
 use super::properties::{ALL_AGREE, ANSWERS_ARE_RIGHT, COMMIT_ALONE, COMMITTED, DECISIONS_STAY};
-use lab_kit::guide::Evidence::{self, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{self, Seen};
+use lab_kit::play::Tested;
 
 const GESTURE: Gesture = Gesture::press(
     Look::Part(".server .symbol"),
@@ -96,24 +97,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "A crash between pre-commits",
-        "Each participant decides alone",
-        "A perfect failure detector",
-        "The proof that nobody waits",
-        "Timeouts break it",
-    ],
-    &[
-        ("Commit without the coordinator", &[]),
-        ("Half an order without a crash", &[]),
-        ("A slow network", &[]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "commit-without-it",
+        title: "Commit without the coordinator",
         ask: "Crash the coordinator so that the participants decide to commit without it.",
         task: Task {
             from: "one-order",
@@ -122,16 +109,20 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 60,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "Both participants vote yes. The coordinator crashes before any pre-commit. Is the order committed?",
             scene: "all-uncertain",
             yes: Goal::See(COMMITTED),
+            why: "No participant is pre-committed, so no server can have committed. The backup coordinator finds all \
+         participants uncertain, and aborts the order.",
         }),
         hint: "Crash it after it has sent the pre-commit, and before it sends the commit.",
         why: "A pre-commit proves that all participants voted yes. So the backup coordinator can safely commit.",
     },
     Challenge {
         key: "no-crash",
+        title: "Half an order without a crash",
         ask: "These servers use timeouts. Leave the order half done without a crash, by at most two partitions.",
         task: Task {
             from: "one-order&detector=time-outs",
@@ -140,6 +131,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 2,
             steps: 80,
         },
+        goal_texts: &[],
         guess: None,
         hint: "Partition one participant from both other servers, after its vote has arrived and before \
                its pre-commit arrives.",
@@ -148,6 +140,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "slow-network",
+        title: "A slow network",
         ask: "On this slow network an order ends half done. Change one parameter so that orders are \
               committed and all servers agree.",
         task: Task {
@@ -157,6 +150,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 300,
         },
+        goal_texts: &[],
         guess: None,
         hint: "A message takes up to 330 ms. How long can a request and its response take?",
         why: "A timeout is safe only if it is longer than the slowest response. Real networks have no such limit.",
@@ -180,9 +174,6 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
 ];
 
-pub(super) const SCENARIO: Scenario =
-    Scenario::new(crate::shop::SCENARIO_PARAMS, &[Work::Count("committed")]);
-
 /// An order was committed or aborted.
 const DECIDED: &[Evidence] = &[
     Seen(COMMITTED),
@@ -190,17 +181,25 @@ const DECIDED: &[Evidence] = &[
     Seen("An order is aborted because of a crash"),
 ];
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "detector",
-    tested_by: &[
-        (ALL_AGREE, DECIDED),
-        ("No order is committed unless all vote yes", DECIDED),
-        ("No dish or rider is lost or duplicated", DECIDED),
-        ("No rider has two orders at once", &[Seen(COMMITTED)]),
-        (DECISIONS_STAY, DECIDED),
-        (ANSWERS_ARE_RIGHT, DECIDED),
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: ALL_AGREE, by: DECIDED },
+    Tested { law: "No order is committed unless all vote yes", by: DECIDED },
+    Tested { law: "No dish or rider is lost or duplicated", by: DECIDED },
+    Tested { law: "No rider has two orders at once", by: &[Seen(COMMITTED)] },
+    Tested { law: DECISIONS_STAY, by: DECIDED },
+    Tested { law: ANSWERS_ARE_RIGHT, by: DECIDED },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "A crash between pre-commits",
+        "Each participant decides alone",
+        "A perfect failure detector",
+        "The proof that nobody waits",
+        "Timeouts break it",
     ],
+    scenario: Scenario::new(crate::shop::SCENARIO_PARAMS, &[Work::Count("committed")]),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

@@ -1,30 +1,59 @@
 //! The three steps of *Play*: order a dish, crash the coordinator, and ask whether that can block everybody.
 
 use super::TwoPhaseCommit;
-use super::properties::{self, participant};
+use super::properties::{self, coordinator, participant};
 use super::protocol::{Memory, ProtocolFact, Reason};
 use super::rules::{Agreement, TwoPhase};
-use crate::cluster::{Fact, Node, Power, State};
+use crate::cluster::{Action, Fact, Node, Power, State};
 use crate::shop::play::{self, named, news, order_until};
 use crate::shop::{self, COORDINATOR, Customers, Order, Service, Shop};
 use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::list;
-use lab_kit::steps::{Outcome, Script, Steps, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
-pub(super) const STEPS: Steps = Steps::new(outcome, fault, "blocked");
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    param: "protocol",
+    buttons: &["restart 0|order ramen", "order tacos", "order pizza"],
+    outcome,
+    fault,
+    question: "blocked",
+    tested: super::story::TESTED,
+    ..Play::NONE
+};
 
 /// The coordinator crashes at the worst moment: when every service has voted yes to a new order.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let shop = script.frame::<TwoPhaseCommit>()?.model.protocol.shop;
     let is_worst = |frame: &Frame<'_, TwoPhaseCommit>| match frame.model.protocol.agreement {
         Agreement::TwoPhase => in_doubt(&shop, frame.state).len() == shop.services().len(),
-        _ => properties::coordinator(frame.state)
-            .is_some_and(|coordinator| !coordinator.transactions.is_empty()),
+        _ => {
+            coordinator(frame.state).is_some_and(|coordinator| !coordinator.transactions.is_empty())
+        }
     };
     order_until(script, &shop, is_worst)?;
     script.act("crash 0")?;
     Some("Crash the coordinator".to_owned())
+}
+
+fn plain_fault(lab: &TwoPhaseCommit, state: &State<TwoPhase>) -> Option<Action<TwoPhase>> {
+    let is_up = |node| state.server(node).power != Power::Down;
+    let is_open =
+        coordinator(state).is_some_and(|coordinator| !coordinator.transactions.is_empty());
+    let doubts = |node: &u8| {
+        participant(state, *node)
+            .is_some_and(|participant| participant.jobs.iter().any(|job| job.is_in_doubt()))
+    };
+    let mut services = lab.protocol.shop.services();
+    if is_up(COORDINATOR) && (is_open || services.clone().any(|node| doubts(&node))) {
+        return Some(Action::Crash(COORDINATOR));
+    }
+    let node = std::iter::once(COORDINATOR).chain(&mut services).find(|node| is_up(*node))?;
+    Some(Action::Crash(node))
 }
 
 /// The services that have voted yes and know no decision, each with its order.

@@ -8,11 +8,30 @@ macro_rules! one_order {
 }
 
 lab_kit::presets! { super::rules::PARAMS;
+    ["Orders"]
     "no-protocol", "Without a protocol",
         "protocol=none&time-out=200&services=3&order-every=900&refusals=0&repair=1500&seed=4",
         "Each participant does its part as soon as it receives an order. The DeliveryService crashes during the \
          first one. The dish is gone and the customer has paid, but no rider comes.",
         &[(4, 170_000, "crash 2")];
+    "by-hand", "Place an order",
+        "dishes=3&stock=1&riders=2&at-once=1&order-every=0&patience=0&back-after=0&refusals=0&seed=1",
+        "An order needs a dish and a rider. There is one portion of each dish, and there are two riders. Order a \
+         dish twice, or all three: a participant votes no at once, so “prepare” is skipped.";
+    "no-rider", "No rider is free",
+        "dishes=1&stock=2&riders=1&at-once=1&order-every=0&patience=0&back-after=0&refusals=0&seed=1",
+        "The first order takes the only rider. So the DeliveryService votes no to the second order, and the \
+         InventoryService rolls back: it releases its dish.",
+        &[(1, 0, "order ramen"), (20, 1_000_000, "order ramen")];
+    "order-after-order", "Order after order", "dishes=1&at-once=1&refusals=0&seed=4",
+        "Both participants vote on each order, and then the coordinator decides. Crash a server at any moment: no \
+         order is half done.";
+    "blocked", "Blocked",
+        one_order!("refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.n5cFX_F1X_F_F_A"),
+        "Both participants have voted yes, then the coordinator crashes. Neither participant may decide alone, so \
+         both wait and keep their locks. Click the Coordinator and restart it to see how the order ends.";
+
+    ["Many orders"]
     "two-phase", "Two-phase commit",
         "time-out=200&services=3&order-every=250&refusals=0&repair=1500&seed=4",
         "All participants prepare the first order, vote yes and commit. The DeliveryService crashes before it \
@@ -28,6 +47,8 @@ lab_kit::presets! { super::rules::PARAMS;
         "The coordinator crashes while an order is open, and restarts about two seconds later. Until then the \
          participants are in doubt and keep their locks.",
         &[(14, 1_420_000, "crash 0")];
+
+    ["One order"]
     "one-order", "One order, by hand", one_order!("refusals=100&seed=1"),
         "One order, and no others follow. Click a message to deliver, lose or duplicate it. Click \
          a server to crash it. The tab Check tries all of these.",
@@ -46,10 +67,8 @@ lab_kit::presets! { super::rules::PARAMS;
         one_order!("refusals=0&seed=1&cues=Sorder%20ramen_g.77axD1"),
         "Both participants have committed, but one acknowledgement is lost. The coordinator sends the decision \
          again, and the participant acknowledges it again.";
-    "blocked", "Blocked",
-        one_order!("refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.n5cFX_F1X_F_F_A"),
-        "Both participants have voted yes, then the coordinator crashes. Neither participant may decide alone, so \
-         both wait and keep their locks. Click the Coordinator and restart it to see how the order ends.";
+
+    ["Mistakes"]
     "impatient", "Aborts while in doubt",
         one_order!("mistake=impatient&refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.n5cFX\
                     _F1X_F_F_.n5cF1_.5sc0F2_F_F1_.n5cF3_F1"),
@@ -73,16 +92,4 @@ lab_kit::presets! { super::rules::PARAMS;
         one_order!("mistake=repeating&refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.n5cFX\
                     _F1X_F_F_.n5cF1_F_F_.n5cF2_.5sc0F4_F1_.n5cF3_F3"),
         "A mistake: a participant receives “commit” twice and takes a second dish for the same order.";
-    "order-after-order", "Order after order", "dishes=1&at-once=1&refusals=0&seed=4",
-        "Both participants vote on each order, and then the coordinator decides. Crash a server at any moment: no \
-         order is half done.";
-    "by-hand", "Place an order",
-        "dishes=3&stock=1&riders=2&at-once=1&order-every=0&patience=0&back-after=0&refusals=0&seed=1",
-        "An order needs a dish and a rider. There is one portion of each dish, and there are two riders. Order a \
-         dish twice, or all three: a participant votes no at once, so “prepare” is skipped.";
-    "no-rider", "No rider is free",
-        "dishes=1&stock=2&riders=1&at-once=1&order-every=0&patience=0&back-after=0&refusals=0&seed=1",
-        "The first order takes the only rider. So the DeliveryService votes no to the second order, and the \
-         InventoryService rolls back: it releases its dish.",
-        &[(1, 0, "order ramen"), (20, 1_000_000, "order ramen")];
 }

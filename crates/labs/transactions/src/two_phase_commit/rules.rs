@@ -75,13 +75,15 @@ kernel::params! {
     struct Own {
         /// With “two-phase commit”, the participants agree before they act. With “none”, each participant does its
         /// part at once.
-        major protocol: Agreement = 1, Agreement::RANGE, "protocol";
+        major protocol: Agreement = 1, Agreement::RANGE, "protocol",
+            labels: &["none", "two-phase commit"];
         /// What the coordinator answers about an order that it no longer knows. With “nothing”, it
         /// keeps every outcome until all participants have acknowledged it. With “abort” or “commit”,
         /// participants need not acknowledge that outcome.
         major presume: Presumption = 1, Presumption::RANGE, "presume";
         /// What happens to an order that needs a row which another order has locked.
-        minor conflict: bool = 1, Range::Choice(&["refuse", "wait"]), "locked rows";
+        minor conflict: bool = 1, Range::Choice(&["refuse", "wait"]), "locked rows",
+            labels: &["refuse the order", "wait for the lock"];
         /// Whether a participant in doubt also asks the other participants how the order
         /// ended.
         minor cooperative: bool = 0, Range::Switch, "cooperative termination";
@@ -93,7 +95,9 @@ kernel::params! {
         minor ask_every: u16 = 300, Range::Linear(20, 5_000), "resend every", "ms";
         /// Breaks one rule. A participant is in doubt from its yes until it learns the decision. Logging a vote or a
         /// decision means that its record is on disk.
-        major mistake: Mistake = 0, Mistake::RANGE, "mistake";
+        major mistake: Mistake = 0, Mistake::RANGE, "mistake",
+            labels: &["none", "aborts alone in doubt", "commits before logging", "votes before logging",
+                "missing vote counts as yes", "applies a decision twice"];
     }
 }
 

@@ -2,12 +2,12 @@
 
 use super::lesson;
 use super::properties::{ALL_AGREE, BLOCKED, COMMITTED, DECISIONS_STAY, EVERY_YES, NO_LOCK_STAYS};
-use lab_kit::guide::Evidence::{self, Seen};
 use lab_kit::guide::Go::{Clock, Do, From, Judged, Lose, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
-    Challenge, Gesture, Goal, Guess, Guide, Look, Play, Safeguard, Scenario, Stop, Task, Usage,
-    Work,
+    Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
+use lab_kit::play::Evidence::{self, Seen};
+use lab_kit::play::Tested;
 
 const ONE_ORDER: &str = "one-order&refusals=0";
 
@@ -136,26 +136,10 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "A lost vote",
-        "A lost decision",
-        "The participants ask each other",
-        "A commit that is not on disk",
-        "A vote that is not on disk",
-        "A bad network",
-        "Real servers, real crashes",
-    ],
-    &[
-        ("Keep the locks held", &[]),
-        ("Impatient participants", &[]),
-        ("Twelve messages", &["At most 12 messages are sent"]),
-    ],
-);
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "locks-stay-held",
+        title: "Keep the locks held",
         ask: "Crash one server so that the locks stay held.",
         task: Task {
             from: ONE_ORDER,
@@ -164,16 +148,20 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &[],
         guess: Some(Guess {
             ask: "The coordinator crashes after both votes. Does a timeout abort the order?",
             scene: "blocked",
             yes: Goal::See("An order is aborted by a timeout"),
+            why: "The timeout that aborts an order runs at the coordinator, which is down. The participants have voted yes, \
+         so they may only ask again and keep their locks.",
         }),
         hint: "Until it votes, a participant may give up alone. Go step by step until both have voted.",
         why: "A participant that has voted yes must wait for the decision. Only the coordinator can make it.",
     },
     Challenge {
         key: "impatient",
+        title: "Impatient participants",
         ask: "These participants abort when the decision takes too long. Lose one message so that half of the \
               order is done.",
         task: Task {
@@ -183,6 +171,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &[],
         guess: None,
         hint: "One participant must learn the decision, and the other must not.",
         why: "To a participant, a lost “commit” looks the same as a lost “abort”. So no timeout can safely end its \
@@ -190,6 +179,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "twelve-messages",
+        title: "Twelve messages",
         ask: "This order takes 14 messages. Change one parameter so that it is committed with 12.",
         task: Task {
             from: ONE_ORDER,
@@ -198,6 +188,7 @@ const CHALLENGES: &[Challenge] = &[
             moves: 1,
             steps: 50,
         },
+        goal_texts: &["At most 12 messages are sent"],
         guess: None,
         hint: "The last two messages only allow the coordinator to forget the order. What does it \
                answer about an order that it has forgotten?",
@@ -242,9 +233,6 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
 ];
 
-pub(super) const SCENARIO: Scenario =
-    Scenario::new(crate::shop::SCENARIO_PARAMS, &[Work::Count("committed")]);
-
 /// An order was committed or aborted, or has lost its coordinator.
 const DECIDED: &[Evidence] = &[
     Seen(COMMITTED),
@@ -253,19 +241,26 @@ const DECIDED: &[Evidence] = &[
     Seen(BLOCKED),
 ];
 
-pub(super) const USAGE: Usage =
-    super::play::STEPS.with(Usage::of(&["restart 0|order ramen", "order tacos", "order pizza"]));
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: ALL_AGREE, by: DECIDED },
+    Tested { law: EVERY_YES, by: DECIDED },
+    Tested { law: "No dish or rider is lost or duplicated", by: DECIDED },
+    Tested { law: "No rider has two orders at once", by: &[Seen("A rider is on the way")] },
+    Tested { law: DECISIONS_STAY, by: DECIDED },
+];
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "protocol",
-    tested_by: &[
-        (ALL_AGREE, DECIDED),
-        (EVERY_YES, DECIDED),
-        ("No dish or rider is lost or duplicated", DECIDED),
-        ("No rider has two orders at once", &[Seen("A rider is on the way")]),
-        (DECISIONS_STAY, DECIDED),
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "A lost vote",
+        "A lost decision",
+        "The participants ask each other",
+        "A commit that is not on disk",
+        "A vote that is not on disk",
+        "A bad network",
+        "Real servers, real crashes",
     ],
+    scenario: Scenario::new(crate::shop::SCENARIO_PARAMS, &[Work::Count("committed")]),
+    ..Practice::NONE
 };
 
 pub(super) const GUIDE: Guide = Guide {

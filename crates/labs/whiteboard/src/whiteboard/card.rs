@@ -3,23 +3,30 @@
 use super::model::{Params, Whiteboard};
 use super::questions::{self, formulas, trials};
 use super::{lesson, story};
-use design::Kind;
-use design_catalog::{examples, problems};
 use design_sim::causes;
 use design_sim::engine::State;
 use design_sim::model::laws;
-use design_sim::system::events::Action;
+use kernel::Span;
 use kernel::sweep::Length;
-use kernel::{Model, Param, Span};
-use lab_kit::check::{Coverage, Small, Trial};
-use lab_kit::guide::{Guide, Play, Practice, Scenario};
-use lab_kit::measure::Formula;
-use lab_kit::question::Questions;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset, Role, document};
+use lab_kit::check::{BudgetName, Coverage, Small};
+use lab_kit::{Card, CheckSpec, Data, InputSpec, Lab, MeasureSpec, Role, Spec, document};
 
 lab_kit::presets! { Params::PARAMS;
+    ["Worked examples"]
     "example", "Short links with a queue", "seed=1",
         "The primary of the database dies after 20 s, and no click is lost.";
+    "rate-limiter", "A rate limiter", "example=rate-limiter&seed=1",
+        "A few accounts send most requests. A rate limit for each account rejects their excess.";
+    "key-value", "A key-value store", "example=key-value&seed=1",
+        "Four shards have a primary and two replicas each. A primary dies after 4 s, and no write is lost.";
+    "autocomplete", "Autocomplete", "example=autocomplete&seed=1",
+        "A cache answers most keystrokes. Searches are counted behind a queue.";
+    "photos", "Photo sharing", "example=photos&seed=1",
+        "A job makes a preview of each photo, and viewers fetch it from a CDN.";
+    "hotrod", "Jaeger’s HotROD", "example=hotrod&seed=1",
+        "The delays of a real demo program. One lock limits it to 3.33 requests a second.";
+
+    ["First steps"]
     "empty", "An empty board", "example=empty&seed=1", "Drag clients and components from the palette.";
     "catalogue", "A service and a database", "example=catalogue&seed=1",
         "Each request reads one item. Raise “Load”, and find the bottleneck.";
@@ -30,91 +37,62 @@ lab_kit::presets! { Params::PARAMS;
         &[(1, 0, "send buy"), (2, 0, "send buy"), (3, 0, "send buy")];
     "likes", "A queue and a replica", "example=likes&seed=1",
         "The primary dies after 2 s. Jobs wait in the queue until the replica takes over.";
-    "hotrod", "Jaeger’s HotROD", "example=hotrod&seed=1",
-        "The delays of a real demo program. One lock limits it to 3.33 requests a second.";
-    "rate-limiter", "A rate limiter", "example=rate-limiter&seed=1",
-        "A few accounts send most requests. A rate limit for each account rejects their excess.";
-    "key-value", "A key-value store", "example=key-value&seed=1",
-        "Four shards have a primary and two replicas each. A primary dies after 4 s, and no write is lost.";
-    "autocomplete", "Autocomplete", "example=autocomplete&seed=1",
-        "A cache answers most keystrokes. Searches are counted behind a queue.";
-    "photos", "Photo sharing", "example=photos&seed=1",
-        "A job makes a preview of each photo, and viewers fetch it from a CDN.";
 }
 
 impl Lab for Whiteboard {
-    const CARD: Card = Card {
-        slug: "whiteboard",
-        title: lesson::TITLE,
-        question: "Does your own design stay fast, and does its data stay right?",
-        chapter: crate::TITLE,
-        injected_fault: "Kills a machine",
-        check: Some("Can two requests and one fault lose or duplicate a write?"),
-    };
-    const PICTURE: &'static str =
-        "Requests flow through a design that you draw, and its bottleneck shows.";
-    const ROLES: &'static [Role] = &[Role::DesignBoard];
-    const PARAMS: &'static [Param] = Params::PARAMS;
-    const EDITED_PARAMS: usize = 1;
-    const DOCUMENT: Option<&'static str> = Some("design");
-    /// A design that works answers as many requests as it gets, so its latency says more.
-    const OWN_METRIC: Option<&'static str> = Some("p99");
-    const JUDGE: Option<lab_kit::guide::TextJudge> =
-        Some(super::design_problems::judge::deliberate);
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        (
-            "Worked examples",
-            &["example", "rate-limiter", "key-value", "autocomplete", "photos", "hotrod"],
-        ),
-        ("First steps", &["empty", "catalogue", "overload", "race", "likes"]),
-    ];
-    const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = lesson::LESSON;
-    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
-        &[("traffic", &["single requests", "all flows"]), ("example", examples::WORDS)];
-    const ZEROS: &'static [(&'static str, &'static str)] =
-        &[("fault-at", "faults as in the design")];
-    const GUIDE: Guide = story::GUIDE;
-    const PRACTICE: Practice = story::PRACTICE;
-    const ANSWERS: &'static [(&'static str, &'static str)] = problems::ANSWERS;
-    const SCENARIO: Scenario = story::SCENARIO;
-    const PLAY: Play = story::PLAY;
-    const QUESTIONS: Questions = questions::QUESTIONS;
-    const TRIALS: &'static [Trial] = trials::TRIALS;
-    const FORMULAS: &'static [Formula] = formulas::FORMULAS;
-    const COVERAGE: Coverage = Coverage {
-        size: &["load"],
-        workload: &[("requests", "request")],
-        faults: &[("faults", "fault")],
-        ..Coverage::NONE
-    };
-    const MEASURE: Length = Length::after(Span::ZERO, Span::secs(90), 5_000);
-    const SMALL: Option<Small> = Some(Small {
-        parts: "single requests for one key, with at most two machines of each component, and without bytes or \
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "whiteboard",
+            title: lesson::TITLE,
+            question: "Does your own design stay fast, and does its data stay right?",
+            chapter: crate::TITLE,
+            check: Some("Can two requests and one fault lose or duplicate a write?"),
+            picture: "Requests flow through a design that you draw, and its bottleneck shows.",
+            roles: &[Role::DesignBoard],
+        },
+        params: Params::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: story::GUIDE,
+        practice: story::PRACTICE,
+        questions: questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "single requests for one key, with at most two machines of each component, and without bytes or \
                 deadlines",
-        preset: None,
-        params: &[("traffic", 0)],
-        budgets: &[],
-        measure: "traffic",
-    });
+                preset: None,
+                params: &[("traffic", 0)],
+                budgets: &[],
+                measure: "traffic",
+            }),
+            coverage: Coverage {
+                size: &["load"],
+                budgets: &[
+                    BudgetName::work("requests", "request"),
+                    BudgetName::fault("faults", "fault"),
+                ],
+                ..Coverage::NONE
+            },
+            trials: trials::TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::after(Span::ZERO, Span::secs(90), 5_000),
+            formulas: formulas::FORMULAS,
+            // A design that works answers as many requests as it gets, so its latency says more.
+            own_metric: Some("p99"),
+            ..MeasureSpec::NONE
+        },
+        input: InputSpec {
+            document: Some("design"),
+            judge: Some(super::design_problems::judge::deliberate),
+            ..InputSpec::NONE
+        },
+    };
 
     fn build(params: &[i64], data: Option<&Data>) -> Result<Self, String> {
         Whiteboard::new(Params::try_read(params)?, data.map(document::text).transpose()?.as_deref())
-    }
-
-    /// The primary of a store that has all its machines, or else any machine.
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        let mut actions = Vec::new();
-        self.actions(state, &mut actions);
-        let system = &state.system;
-        let stores = self.plan.sites.iter().filter(|site| site.kind == Kind::Store);
-        let whole =
-            stores.filter(|site| site.machines.clone().all(|id| !system.machine(id).is_dead));
-        let mut primaries =
-            whole.map(|site| Action::Kill(system.shards[usize::from(site.slices.start)].primary));
-        (primaries.find(|kill| actions.contains(kill)))
-            .or_else(|| actions.into_iter().find(|action| matches!(action, Action::Kill(_))))
     }
 
     fn concerns(&self, law: &str) -> bool {

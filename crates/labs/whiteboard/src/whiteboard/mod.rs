@@ -14,6 +14,7 @@ mod card;
 #[cfg(feature = "view")]
 mod column;
 mod design_problems;
+mod play;
 mod questions;
 mod story;
 #[cfg(feature = "view")]

@@ -1,12 +1,13 @@
 //! Story, things to try and challenges. The challenges are the design problems of `design_catalog`.
 
 use super::lesson;
-use design_catalog::problems::{CHALLENGES, TITLES};
+use design_catalog::problems::CHALLENGES;
 use design_sim::model::laws::{ATOMIC, DELIVERED, FRESH, GOALS, ISOLATED, KEPT, ONCE, OWN};
-use lab_kit::guide::Evidence::{Counted, Marked};
 use lab_kit::guide::Go::{Clock, Do, From, Judged, Reaches, Rest, Said, Skip, Touch};
 use lab_kit::guide::Look::{Law, Stage, Topic};
-use lab_kit::guide::{Gesture, Guide, Look, Play, Practice, Safeguard, Scenario, Stop, Work};
+use lab_kit::guide::{Gesture, Guide, Look, Practice, Safeguard, Scenario, Stop, Work};
+use lab_kit::play::Evidence::{Counted, Marked};
+use lab_kit::play::Tested;
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("db"),
@@ -88,27 +89,21 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub const PRACTICE: Practice = Practice::new(
-    &["An asynchronous replica", "A hot key", "A blind retry", "One lock in a real program"],
-    TITLES,
-);
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: KEPT, by: &[Marked(" dies"), Marked("the run ends")] },
+    Tested { law: ONCE, by: &[Counted("answered", 2)] },
+    Tested { law: FRESH, by: &[Counted("answered", 2)] },
+    Tested { law: OWN, by: &[Counted("answered", 2)] },
+    Tested { law: DELIVERED, by: &[Counted("answered", 2)] },
+    Tested { law: ATOMIC, by: &[Counted("answered", 2)] },
+    Tested { law: ISOLATED, by: &[Counted("answered", 2)] },
+    Tested { law: GOALS, by: &[Marked("the run ends")] },
+];
 
-pub const SCENARIO: Scenario =
-    Scenario::new("load fault-at traffic example", &[Work::Count("answered")]);
-
-pub const PLAY: Play = Play {
-    preset: "example",
-    param: "load",
-    tested_by: &[
-        (KEPT, &[Marked(" dies"), Marked("the run ends")]),
-        (ONCE, &[Counted("answered", 2)]),
-        (FRESH, &[Counted("answered", 2)]),
-        (OWN, &[Counted("answered", 2)]),
-        (DELIVERED, &[Counted("answered", 2)]),
-        (ATOMIC, &[Counted("answered", 2)]),
-        (ISOLATED, &[Counted("answered", 2)]),
-        (GOALS, &[Marked("the run ends")]),
-    ],
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &["An asynchronous replica", "A hot key", "A blind retry", "One lock in a real program"],
+    scenario: Scenario::new("load fault-at traffic example", &[Work::Count("answered")]),
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {

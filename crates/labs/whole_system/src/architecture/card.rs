@@ -1,22 +1,18 @@
 //! Card, presets, coverage and trials.
 
-use super::components::Component;
 use super::formulas::FORMULAS;
-use super::messages::{Action, Whole};
-use super::params::{Architecture, Design, UNLISTED_PARAMS};
-use super::problems::{ANSWERS, SCENARIO, explain};
-use super::properties;
+use super::messages::Whole;
+use super::params::{Architecture, Design};
+use super::problems::explain;
 use super::state::State;
 use super::story::GUIDE;
-use super::{caveats, lesson};
+use super::{caveats, lesson, properties};
+use kernel::Span;
 use kernel::decimal::fixed;
 use kernel::sweep::Length;
-use kernel::{Param, Span};
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shortest, Shows};
-use lab_kit::check::{Coverage, Mean, Mistake, Small};
-use lab_kit::guide::{Guide, Scenario, Usage};
-use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
+use lab_kit::check::{BudgetName, Coverage, FaultParam, Mean, Mistake, Price, Small};
+use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 /// A design whose replicas, failover and cache cost what real ones do.
 macro_rules! real {
@@ -26,9 +22,12 @@ macro_rules! real {
 }
 
 lab_kit::presets! { Design::PARAMS;
+    ["Systems"]
     "small", "Ten million users", real!("database-cores=2&shards=2&seed=1"),
         "Three servers, a cache and two shards serve users who send 7 requests a day each. Press a component to \
          size it or to kill it.";
+    "by-hand", "One request, by hand", real!("traffic=manual&seed=1"),
+        "A load balancer, three servers, a cache and a database wait for you. Send a read, and follow its path.";
     "example", "250 million users",
         real!("users=250000000&balancers=2&servers=32&cores=8&caches=9&shards=8&replicas=1&database-cores=8&seed=1"),
         "The example of the interview card: 20,255 requests a second, and 625 GB of cache on nine machines.";
@@ -36,6 +35,8 @@ lab_kit::presets! { Design::PARAMS;
         "users=13824000&writes=0&balancers=0&servers=1&work=4000&lookup=500&database-cores=1&network=0&\
          timeout=10000&seed=1",
         "800 reads a second pass three queues. Jackson’s formula gives a mean of 12.815 ms.";
+
+    ["Two ways to build it"]
     "monolith", "A monolith",
         real!("users=38000000&servers=10&calls=3&policy=least-connections&caches=2&database-cores=16&seed=1"),
         "Ten equal servers share all requests. Compare it with the preset of five microservices.";
@@ -46,6 +47,8 @@ lab_kit::presets! { Design::PARAMS;
         "One server has 16 cores and one queue. It is fast, and it is a single point of failure.";
     "more-machines", "More machines", real!("users=16000000&servers=8&cores=2&database-cores=8&seed=1"),
         "Eight servers have two cores each. Requests wait longer, but one server may die.";
+
+    ["Failures"]
     "autoscaling", "Autoscaling comes too late",
         real!("users=5000000&servers=2&autoscale=20&spike=4&spike-at=5&spike-for=120&database-cores=8&seed=1"),
         "The load multiplies by four. The autoscaler decides every 15 s, and new servers need 10 s to start.";
@@ -53,15 +56,12 @@ lab_kit::presets! { Design::PARAMS;
         "The database is sized for the misses. Without the cache, all reads time out, so none fills it again.";
     "retry-storm", "A retry storm", real!("retries=3&spike=3&spike-for=3&seed=1"),
         "A spike of 3 s fills the queues. The retries keep them full after the spike has ended.";
-    "by-hand", "One request, by hand", real!("traffic=manual&seed=1"),
-        "A load balancer, three servers, a cache and a database wait for you. Send a read, and follow its path.";
 }
 
 const COVERAGE: Coverage = Coverage {
     size: &["servers", "shards", "replicas"],
-    workload: &[("requests", "request")],
-    faults: &[("crashes", "crash")],
-    fault_params: &[("fault", "crashes")],
+    budgets: &[BudgetName::work("requests", "request"), BudgetName::fault("crashes", "crash")],
+    fault_params: &[FaultParam { param: "fault", budget: "crashes" }],
     mistakes: &[
         Mistake::new(
             "mistake=write-back",
@@ -119,102 +119,56 @@ const TRIALS: &[Trial] = &[
 ];
 
 impl Lab for Architecture {
-    const CARD: Card = Card {
-        slug: "architecture",
-        title: lesson::TITLE,
-        question: "Where does it break first?",
-        chapter: crate::TITLE,
-        injected_fault: "Kills the cache, or else another machine",
-        check: Some(
-            "Does the death of one machine leave a request without a path, or lose a write?",
-        ),
-    };
-    const PARAMS: &'static [Param] = Design::PARAMS;
-    const CHOICES: &[(&str, &[&str])] = &[
-        (
-            "fault",
-            &[
-                "none",
-                "CDN",
-                "rate limiter",
-                "load balancer",
-                "server",
-                "cache",
-                "database",
-                "queue",
-                "worker",
-                "each in turn",
-                "each but the balancer",
-            ],
-        ),
-        (
-            "policy",
-            &[
-                "round robin",
-                "weighted round robin",
-                "IP hash",
-                "least connections",
-                "weighted least connections",
-                "random",
-                "best of two",
-                "best of three",
-            ],
-        ),
-        ("fan-out", &["on write", "on read", "hybrid"]),
-        ("cure", &["none", "backoff with jitter", "retry budget", "circuit breaker"]),
-        ("mistake", &["none", "write-back cache", "queue only in memory", "no idempotency keys"]),
-        ("warm-up", &["by the clock", "by its misses"]),
-    ];
-    const ZEROS: &[(&str, &str)] = &[("limit", "no rate limiter"), ("autoscale", "no autoscaler")];
-    const EDITED_PARAMS: usize = UNLISTED_PARAMS;
-    const PRESETS: &'static [Preset] = PRESETS;
-    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Systems", &["by-hand", "small", "example", "test-system"]),
-        ("Two ways to build it", &["monolith", "microservices", "larger-machine", "more-machines"]),
-        ("Failures", &["autoscaling", "cache-dies", "retry-storm"]),
-    ];
-    const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
-    const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = lesson::LESSON;
-    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
-    const COVERAGE: Coverage = COVERAGE;
-    const GUIDE: Guide = GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::story::PRACTICE;
-    const SCENARIO: Scenario = SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) =
-        ("kill a machine", "How many requests fail then?");
-    const USAGE: Usage = super::play::STEPS.with(Usage::of(&["read", "write"]));
-    const PLAY: lab_kit::guide::Play = super::story::PLAY;
-    const TRIALS: &'static [Trial] = TRIALS;
-    const PRICES: &'static [(&'static str, &'static str)] = &[
-        (properties::TOO_FEW, "But under your load, one crash overloads the remaining machines."),
-        (properties::FREE, caveats::FREE_REPLICAS),
-    ];
-    const SMALL: Option<Small> = Some(Small {
-        parts: "your design with single requests and no other load. The first two machines of a component stand \
+    const SPEC: Spec = Spec {
+        card: Card {
+            slug: "architecture",
+            title: lesson::TITLE,
+            question: "Where does it break first?",
+            chapter: crate::TITLE,
+            check: Some(
+                "Does the death of one machine leave a request without a path, or lose a write?",
+            ),
+            picture: "Requests flow through a whole system, and one component is the bottleneck",
+            ..Card::NONE
+        },
+        params: Design::PARAMS,
+        presets: PRESETS,
+        lesson: lesson::LESSON,
+        play: super::play::PLAY,
+        guide: GUIDE,
+        practice: super::story::PRACTICE,
+        questions: super::questions::QUESTIONS,
+        check: CheckSpec {
+            small: Some(Small {
+                parts: "your design with single requests and no other load. The first two machines of a component stand \
                 for all",
-        preset: None,
-        params: &[("traffic", 0), ("fault", 0)],
-        budgets: &[],
-        measure: "traffic",
-    });
-    const MEASURE: Length = Length::after(Span::ZERO, Span::secs(20), 2_000);
-    const FAMILIES: &'static [&'static [&'static str]] = &[&traffic_policies::latencies::FIGURES];
-    const FORMULAS: &'static [Formula] = FORMULAS;
-    const PICTURE: &'static str =
-        "Requests flow through a whole system, and one component is the bottleneck";
+                preset: None,
+                params: &[("traffic", 0), ("fault", 0)],
+                budgets: &[],
+                measure: "traffic",
+            }),
+            coverage: COVERAGE,
+            prices: &[
+                Price {
+                    situation: properties::TOO_FEW,
+                    text: "But under your load, one crash overloads the remaining machines.",
+                },
+                Price { situation: properties::FREE, text: caveats::FREE_REPLICAS },
+            ],
+            trials: TRIALS,
+            ..CheckSpec::NONE
+        },
+        measure: MeasureSpec {
+            length: Length::after(Span::ZERO, Span::secs(20), 2_000),
+            families: &[&traffic_policies::latencies::FIGURES],
+            formulas: FORMULAS,
+            ..MeasureSpec::NONE
+        },
+        ..Spec::NONE
+    };
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Architecture::new(params)
-    }
-
-    fn injected_fault(&self, state: &State) -> Option<Action> {
-        let first_up =
-            |component: Component| state.machines(component).iter().position(|it| it.is_up());
-        let mut components = [Component::Cache, Component::Database, Component::Server].into_iter();
-        components.find_map(|component| {
-            Some(Action::Kill { id: component.at(first_up(component)? as u8) })
-        })
     }
 
     fn concerns(&self, law: &str) -> bool {

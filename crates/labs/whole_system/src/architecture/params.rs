@@ -141,21 +141,25 @@ kernel::params! {
         major spike: u8 = 1, Linear(1, 20), "Spike", "×";
         /// The component of which one machine dies by itself. With “each in turn”, five components lose a machine one
         /// after the other.
-        major fault: Fault = 0, Fault::RANGE, "Fault";
+        major fault: Fault = 0, Fault::RANGE, "Fault",
+            labels: &["none", "CDN", "rate limiter", "load balancer", "server", "cache", "database", "queue",
+                "worker", "each in turn", "each but the balancer"];
         /// Whether a CDN answers some reads before they reach your machines.
         minor cdn: bool = 0, Switch, "CDN";
         /// How many requests a second the rate limiter lets through. At 0, there is no rate limiter.
-        minor limit: u32 = 0, Linear(0, 100_000), "Rate limit", "/s";
+        minor limit: u32 = 0, Linear(0, 100_000), "Rate limit", "/s", zero: "no rate limiter";
         /// The second load balancer is a standby. Without a load balancer, only the first server gets requests.
         minor balancers: u8 = 1, Linear(0, 2), "Load balancers";
         /// How the load balancer chooses a server.
-        minor policy: Policy = 6, Policy::RANGE, "Balancing";
+        minor policy: Policy = 6, Policy::RANGE, "Balancing",
+            labels: &["round robin", "weighted round robin", "IP hash", "least connections",
+                "weighted least connections", "random", "best of two", "best of three"];
         /// How many servers run your code.
         minor servers: u8 = 3, Log(1, 200), "Servers";
         /// How many requests a server works on at once.
         minor cores: u8 = 4, Log(1, 128), "Cores of a server";
         /// The most servers that the autoscaler may run. At 0, there is no autoscaler.
-        minor autoscale: u8 = 0, Linear(0, 200), "Autoscale up to";
+        minor autoscale: u8 = 0, Linear(0, 200), "Autoscale up to", zero: "no autoscaler";
         /// How many machines the cache has. Each holds its share of the keys, and has one core.
         minor caches: u8 = 1, Linear(0, 32), "Cache machines";
         /// The memory of one cache machine.
@@ -174,7 +178,8 @@ kernel::params! {
         minor queued_writes: bool = 0, Switch, "Queue the writes";
         /// A post is copied to the feeds when it is written, or each read collects the posts. Hybrid copies all but a
         /// celebrity’s.
-        minor fan_out: FanOut = 0, FanOut::RANGE, "Fan-out";
+        minor fan_out: FanOut = 0, FanOut::RANGE, "Fan-out",
+            labels: &["on write", "on read", "hybrid"];
         /// How many characters the random code of a short link has. At 0, writes need no code.
         minor code_length: u8 = 0, Linear(0, 10), "Length of codes";
         /// Browsers keep a 301, so they do not send a repeated click. Here 30 % of clicks are repeated.
@@ -182,11 +187,13 @@ kernel::params! {
         /// How often a client sends a request again after a timeout or an error.
         minor retries: u8 = 0, Linear(0, 5), "Retries";
         /// What limits the retries. Jitter makes the waits of a backoff random.
-        minor mitigation as "cure": Mitigation = 0, Mitigation::RANGE, "Fix";
+        minor mitigation as "cure": Mitigation = 0, Mitigation::RANGE, "Fix",
+            labels: &["none", "backoff with jitter", "retry budget", "circuit breaker"];
         /// How long a client waits for the response to one attempt.
         minor timeout: Span = 1_000, Log(100, 10_000), "Timeout", "ms";
         /// A shortcut that loses or duplicates writes when a machine dies.
-        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
+        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "write-back cache", "queue only in memory", "no idempotency keys"];
         /// How requests are spread over time. With manual, you send each one, and there is no spike and no fault.
         minor traffic: Traffic = 1, Traffic::RANGE, "Traffic";
         /// How many reads one user sends in a day.
@@ -229,7 +236,8 @@ kernel::params! {
         minor failover: u16 = 0, Linear(0, 300), "Failover takes", "s";
         /// By its misses, a restarted cache gains a record with each miss that is answered in time, and a few records
         /// get most reads. By the clock, it is full after 10 s under any load.
-        minor warm_up: WarmUp = 0, WarmUp::RANGE, "Warm-up of the cache";
+        minor warm_up: WarmUp = 0, WarmUp::RANGE, "Warm-up of the cache",
+            labels: &["by the clock", "by its misses"];
         /// The share of writes that change a record of the working set. Each evicts its record from the cache.
         minor updates: u8 = 0, Linear(0, 100), "Writes that evict", "%";
         /// How many followers a user has, and so how many users one follows. A post is stored in so many feeds, or
@@ -248,16 +256,13 @@ kernel::params! {
         /// The ten-thousandths that are added to “Cached records of a user”.
         minor cached_fraction: u16 = 0, Linear(0, COMPONENTS - 1), "Fraction of a cached record";
         /// The share of users who upload a picture each day. It has no effect on a run.
-        minor pictures: u8 = 10, Linear(0, 100), "Users with a picture", "%";
+        hidden pictures: u8 = 10, Linear(0, 100), "Users with a picture", "%";
         /// The size of one picture. It has no effect on a run.
-        minor picture_size: u32 = 300_000, Log(1, 1_000_000_000), "Size of a picture", "B";
+        hidden picture_size: u32 = 300_000, Log(1, 1_000_000_000), "Size of a picture", "B";
         /// The ten-thousandths of a percent that are added to “Users with a picture”.
-        minor pictures_fraction: u16 = 0, Linear(0, COMPONENTS - 1), "Fraction of a percent with a picture";
+        hidden pictures_fraction: u16 = 0, Linear(0, COMPONENTS - 1), "Fraction of a percent with a picture";
     }
 }
-
-/// How many of the last parameters have no effect. Released links carry them, and the page does not list them.
-pub const UNLISTED_PARAMS: usize = 3;
 
 /// A number of two parameters: its whole component, and its fraction.
 fn mixed(whole: u16, fraction: u16) -> f64 {

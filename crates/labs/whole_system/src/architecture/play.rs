@@ -8,19 +8,29 @@ use super::state::{State, Status};
 use super::trip::{End, Trip};
 use kernel::{Frame, Machine, Model, Tone};
 use lab_kit::measure::numbers::{duration, large};
-use lab_kit::steps::{Outcome, Script, Steps, Switch, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, Switch, facts, frame};
 
-pub(super) const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("small"),
+    param: "users",
+    buttons: &["read", "write"],
     switch: Some(Switch {
         param: "users",
         values: [(10_000_000, "10 million users"), (20_000_000, "20 million users")],
     }),
-    script: Some("small"),
-    ..Steps::new(outcome, fault, "single-points")
+    outcome,
+    fault,
+    question: "single-points",
+    tested: super::story::TESTED,
+    ..Play::NONE
 };
 
 /// The primary of the user's shard dies first, and then the load balancer.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let Frame { model, state, .. } = script.frame::<Architecture>()?;
     let primary = Component::Database.at(state.primaries[0]);
@@ -33,6 +43,14 @@ fn fault(script: &mut Script) -> Option<String> {
     script.act(&Action::Kill { id }.text())?;
     script.act(&request.text())?;
     Some(["Kill ", name].concat())
+}
+
+fn plain_fault(_: &Architecture, state: &State) -> Option<Action> {
+    let first_up =
+        |component: Component| state.machines(component).iter().position(|it| it.is_up());
+    let mut components = [Component::Cache, Component::Database, Component::Server].into_iter();
+    components
+        .find_map(|component| Some(Action::Kill { id: component.at(first_up(component)? as u8) }))
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

@@ -44,6 +44,7 @@ const TICKETS: &str = "users=1000000&reads=9&writes=4&work=4000&hot=100&spike=10
 pub const PROBLEMS: &[Challenge] = &[
     Challenge {
         key: "url-shortener",
+        title: "A URL shortener",
         ask: "Design a URL shortener for 1,270 requests a second. A server, a cache machine and the primary die in \
               turn. A failover is shortened to 3.5 s. The cost leaves out disks.",
         task: task!(
@@ -60,11 +61,20 @@ pub const PROBLEMS: &[Challenge] = &[
                 AtMost("code_length", 8.0),
             ],
         ),
+        goal_texts: &[
+            "Availability is at least 97 %",
+            "p95 latency is at most 100 ms",
+            "It costs at most 500 dollars a month",
+            "100 % of the clicks are counted",
+            "At most 2 % of new codes collide",
+            "Codes have at most 8 characters",
+        ],
         guess: Some(Guess {
             ask: "Ten million links a day are kept for ten years. Do fewer than 2 % of new codes with six \
                   characters collide?",
             scene: "reads=10&writes=1&work=4000&code-length=6&seed=1",
             yes: AtMost("collisions", 2.0),
+            why: "Six characters give 57 billion codes, and the links take 36.5 billion. So 64 % of new codes are taken.",
         }),
         hint: "Ten of eleven requests are reads. A cache takes reads off the database, and so do replicas.",
         why: "Each component that may die has a spare, and the others can carry its load. Seven characters give 3.5 \
@@ -73,6 +83,7 @@ pub const PROBLEMS: &[Challenge] = &[
     },
     Challenge {
         key: "social-feed",
+        title: "A social feed",
         ask: "Design a feed for 1,040 requests a second. A user has 200 followers, and a celebrity posts to five \
               million. A server, a cache machine, the primary and a queue machine die in turn. A failover is \
               shortened to 3.5 s. The cost leaves out disks.",
@@ -89,6 +100,12 @@ pub const PROBLEMS: &[Challenge] = &[
                 Keep(QUEUE),
             ],
         ),
+        goal_texts: &[
+            "Availability is at least 96 %",
+            "p95 latency is at most 60 ms",
+            "A post reaches each feed within 5 s",
+            "It costs at most 1,050 dollars a month",
+        ],
         guess: None,
         hint: "Copying one post to five million feeds takes 2,500 s of work. Putting a feed together takes 200 \
                lookups. Which fan-out avoids both?",
@@ -97,6 +114,7 @@ pub const PROBLEMS: &[Challenge] = &[
     },
     Challenge {
         key: "ticket-sale",
+        title: "A ticket sale",
         ask: "Design a ticket sale. For 5 s, 150 requests a second become 1,500, and a server dies. Every order \
               updates one row. You may refuse requests, but few may fail. The cost leaves out disks.",
         task: task!(
@@ -110,27 +128,24 @@ pub const PROBLEMS: &[Challenge] = &[
                 AtMost("cost", 500.0),
             ],
         ),
+        goal_texts: &[
+            "The error rate is at most 1 %",
+            "Availability is at least 65 %",
+            "At least 1,300 orders are stored",
+            "p99 latency is at most 200 ms",
+            "It costs at most 500 dollars a month",
+        ],
         guess: Some(Guess {
             ask: "All orders update one row. With eight shards and eight servers, is the error rate at most 1 %?",
             scene: "users=1000000&reads=9&writes=4&work=4000&hot=100&spike=10&spike-for=5&servers=8&shards=8&seed=1",
             yes: AtMost("failed_share", 1.0),
+            why: "The row is in one shard, and its writes take turns. It takes 200 orders a second, and 460 arrive.",
         }),
         hint: "The row takes 200 orders a second, whatever you buy. Let the orders wait elsewhere, or let fewer \
                in. A rate limiter also refuses reads, unless a CDN has answered them.",
         why: "No more orders reach the row than it can take. A rate limiter behind a CDN refuses the rest, or a queue \
               holds them until the spike is over. A queued order is only received: the buyer learns later whether a ticket was left.",
     },
-];
-
-pub const ANSWERS: &[(&str, &str)] = &[
-    (
-        "url-shortener",
-        "Six characters give 57 billion codes, and the links take 36.5 billion. So 64 % of new codes are taken.",
-    ),
-    (
-        "ticket-sale",
-        "The row is in one shard, and its writes take turns. It takes 200 orders a second, and 460 arrive.",
-    ),
 ];
 
 pub const SCENARIO: Scenario = Scenario::new(

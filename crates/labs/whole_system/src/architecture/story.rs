@@ -9,9 +9,10 @@ use super::properties::{
     BALANCER, CACHE, DATABASE, DESPITE, KEPT, ONCE, PATH, PROMOTED, QUEUE, SERVER, STANDBY, STORED,
 };
 use kernel::Machine;
-use lab_kit::guide::Evidence::{Marked, Seen};
 use lab_kit::guide::Go::{Clock, From, Judged, Said, Skip, Tab, Touch, Until};
-use lab_kit::guide::{Gesture, Guide, Look, Play, Safeguard, Stop};
+use lab_kit::guide::{Gesture, GuessTopic, Guide, Look, Practice, Safeguard, Stop};
+use lab_kit::play::Evidence::{Marked, Seen};
+use lab_kit::play::Tested;
 
 /// Whether a run has lasted so many seconds.
 fn secs<const SECS: u64>(machine: &dyn Machine) -> bool {
@@ -188,56 +189,6 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
-pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &[
-        "A monolith",
-        "Five microservices",
-        "One large server",
-        "Eight small servers",
-        "Autoscaling comes late",
-        "The cache dies",
-        "A rate limit refills the cache",
-        "A failover loses writes",
-        "A retry storm",
-        "Jackson’s formula",
-        "Single points of failure",
-        "A spare for each component",
-    ],
-    &[
-        (
-            "A URL shortener",
-            &[
-                "Availability is at least 97 %",
-                "p95 latency is at most 100 ms",
-                "It costs at most 500 dollars a month",
-                "100 % of the clicks are counted",
-                "At most 2 % of new codes collide",
-                "Codes have at most 8 characters",
-            ],
-        ),
-        (
-            "A social feed",
-            &[
-                "Availability is at least 96 %",
-                "p95 latency is at most 60 ms",
-                "A post reaches each feed within 5 s",
-                "It costs at most 1,050 dollars a month",
-            ],
-        ),
-        (
-            "A ticket sale",
-            &[
-                "The error rate is at most 1 %",
-                "Availability is at least 65 %",
-                "At least 1,300 orders are stored",
-                "p99 latency is at most 200 ms",
-                "It costs at most 500 dollars a month",
-            ],
-        ),
-    ],
-)
-.with_topics(WHOLE_RUN, &[("url-shortener", CODES)]);
-
 const SAFEGUARDS: &[Safeguard] = &[
     Safeguard {
         under: "caches=0",
@@ -264,19 +215,35 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
 ];
 
-pub(super) const PLAY: Play = Play {
-    preset: "by-hand",
-    param: "users",
-    tested_by: &[
-        (BALANCER, &[Marked("load balancer * dies")]),
-        (SERVER, &[Marked("server * dies")]),
-        (CACHE, &[Marked("cache machine * dies"), Marked("CDN dies")]),
-        (DATABASE, &[Marked("database machine * dies")]),
-        (QUEUE, &[Marked("queue machine * dies"), Marked("worker * dies")]),
-        (KEPT, &[Marked("database machine * dies"), Marked("queue machine * dies")]),
-        (ONCE, &[Seen(STORED)]),
-        (PATH, &[Seen(DESPITE), Seen(STANDBY), Seen(PROMOTED)]),
+pub(super) const TESTED: &[Tested] = &[
+    Tested { law: BALANCER, by: &[Marked("load balancer * dies")] },
+    Tested { law: SERVER, by: &[Marked("server * dies")] },
+    Tested { law: CACHE, by: &[Marked("cache machine * dies"), Marked("CDN dies")] },
+    Tested { law: DATABASE, by: &[Marked("database machine * dies")] },
+    Tested { law: QUEUE, by: &[Marked("queue machine * dies"), Marked("worker * dies")] },
+    Tested { law: KEPT, by: &[Marked("database machine * dies"), Marked("queue machine * dies")] },
+    Tested { law: ONCE, by: &[Seen(STORED)] },
+    Tested { law: PATH, by: &[Seen(DESPITE), Seen(STANDBY), Seen(PROMOTED)] },
+];
+
+pub(super) const PRACTICE: Practice = Practice {
+    tries: &[
+        "A monolith",
+        "Five microservices",
+        "One large server",
+        "Eight small servers",
+        "Autoscaling comes late",
+        "The cache dies",
+        "A rate limit refills the cache",
+        "A failover loses writes",
+        "A retry storm",
+        "Jackson’s formula",
+        "Single points of failure",
+        "A spare for each component",
     ],
+    scenario: super::problems::SCENARIO,
+    task_topic: Some(WHOLE_RUN),
+    guess_topics: &[GuessTopic { challenge: "url-shortener", topic: CODES }],
 };
 
 pub const GUIDE: Guide = Guide {

@@ -4,8 +4,8 @@ use super::mistakes;
 use crate::Entry;
 use crate::check::coverage::pairs;
 use crate::check::small::Small;
-use kernel::Budget;
-use kernel::Budgets;
+use crate::check::{BudgetName, ChoiceBudgets};
+use kernel::{Budget, Budgets};
 
 /// One budget of a lab, with its names.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,16 +39,13 @@ pub fn budgets(entry: &Entry) -> Vec<NamedBudget> {
     let mut all: Vec<NamedBudget> = Vec::new();
     for own in entry.allowances {
         let (budget, label) = (own.budget, own.label);
-        let singular = |list: &[(&str, &'static str)]| {
-            list.iter().find(|(plural, _)| *plural == label).map(|(_, singular)| *singular)
-        };
-        let work = singular(entry.coverage.workload);
-        let singular = work.or(singular(entry.coverage.faults)).unwrap_or(label);
-        let key = entry.coverage.budget_keys.iter().find(|(of, _)| *of == label);
-        let word = key.map_or(label.split(' ').next().unwrap_or(label), |(_, key)| key);
+        let declared = entry.check.coverage.budgets.iter().find(|name| name.label == label);
+        let BudgetName { singular, key, is_fault, .. } =
+            declared.copied().unwrap_or(BudgetName::fault(label, label));
+        let word = key.unwrap_or(label.split(' ').next().unwrap_or(label));
         let is_taken = all.iter().any(|earlier| earlier.name == word);
         let name = if is_taken { label.replace(' ', "-") } else { word.to_owned() };
-        all.push(NamedBudget { budget, name, label, is_fault: work.is_none(), singular });
+        all.push(NamedBudget { budget, name, label, is_fault, singular });
     }
     if entry.has_messages {
         for (budget, name, label, singular) in [
@@ -101,14 +98,14 @@ pub fn default_limits(
         limits[usize::from(own.budget.0)] = own.limit;
     }
     limits = small.map_or(limits, |small| small.limits(limits));
-    if let Some((key, texts)) = entry.choice_budgets
+    if let Some(ChoiceBudgets { param: key, budgets }) = entry.check.choice_budgets
         && let Some(nth) = entry.params.iter().position(|param| param.key == key)
     {
-        limits = read(limits, texts[params[nth] as usize]);
+        limits = read(limits, budgets[params[nth] as usize]);
     }
-    let presets = entry.coverage.preset_budgets;
-    if let Some((_, text)) = presets.iter().find(|(key, _)| Some(*key) == preset) {
-        limits = read(limits, text);
+    let presets = entry.check.coverage.preset_budgets;
+    if let Some(own) = presets.iter().find(|own| Some(own.preset) == preset) {
+        limits = read(limits, own.budgets);
     }
     // One mistake may lower a limit to keep its search small, but not below what another needs.
     let mut needed = Budgets::default();

@@ -1,7 +1,7 @@
 //! The scope of a verdict: size, faults allowed, faults not tried, and mistakes that are switched on. The page
 //! and the command line print the same lines.
 //!
-//! A lab declares these in [`Lab::COVERAGE`](crate::Lab::COVERAGE). Its default budgets stay as released, because
+//! A lab declares these in its [`Coverage`](super::Coverage). Its default budgets stay as released, because
 //! scripts rely on their counts and exit codes. What a declaration can forget is computed after a proof. Separate
 //! searches try one more fault of each kind, and each other value of each switch. A few runs at full size test each
 //! tick.
@@ -14,14 +14,13 @@ pub mod ticks;
 pub use budgets::{NamedBudget, budgets, default_limits, read_limits};
 
 use crate::Entry;
+use crate::check::FaultParam;
 use crate::check::coverage::{Mistake, pairs};
 use crate::check::grid::Grid;
 use crate::check::small::Small;
-use crate::lab::applied::labelled;
-use kernel::Budgets;
 use kernel::decimal::thousands;
 use kernel::sweep::{Axis, Dial, Plan};
-use kernel::{Budget, Param, Range};
+use kernel::{Budget, Budgets, Param, Range, Rank};
 
 /// The scope of a verdict, in words.
 #[derive(Clone, Debug, Default)]
@@ -56,7 +55,12 @@ impl Scope {
         let is_fixed = |key: &str| small.is_some_and(|small| small.value(entry, key).is_some());
         // No budget stands in for the fault of a switch.
         let is_fault = |param: &Param| {
-            param.range == Range::Switch && entry.coverage.fault_params.contains(&(param.key, ""))
+            param.range == Range::Switch
+                && entry
+                    .check
+                    .coverage
+                    .fault_params
+                    .contains(&FaultParam { param: param.key, budget: "" })
         };
         let values = Values { entry, params, axes: &[] };
         let mut scope =
@@ -84,13 +88,14 @@ impl Scope {
     pub fn of_runs(entry: &Entry, plan: &Plan) -> Scope {
         let recipe = plan.recipe(0, 0);
         let values = Values { entry, params: &recipe.params, axes: plan.axes() };
-        let fault_params = entry.coverage.fault_params;
-        let mut scope = Scope::of_params(&values, &|key| fault_params.iter().any(|it| it.0 == key));
+        let fault_params = entry.check.coverage.fault_params;
+        let mut scope =
+            Scope::of_params(&values, &|key| fault_params.iter().any(|it| it.param == key));
         let mut untried = budgets(entry);
         untried.retain(|budget| budget.is_fault);
-        for (key, label) in fault_params {
+        for FaultParam { param: key, budget: label } in fault_params {
             if let Some((param, values)) = values.of(key).filter(|(_, values)| *values != [0]) {
-                scope.faults.push(setting(entry, param, values));
+                scope.faults.push(setting(param, values));
                 untried.retain(|budget| budget.label != *label);
             }
         }
@@ -117,21 +122,22 @@ impl Scope {
 
     /// Mistakes, size and settings. `is_named` tells the parameters that the verdict names in another place.
     fn of_params(values: &Values<'_>, is_named: &dyn Fn(&str) -> bool) -> Scope {
-        let (entry, coverage) = (values.entry, &values.entry.coverage);
+        let (entry, coverage) = (values.entry, &values.entry.check.coverage);
         let mut scope = Scope { mistakes: values.mistakes(), ..Scope::default() };
         // A text overrules the parameters that choose one, so they say nothing of the scope.
-        let params = if entry.document.is_some() { entry.listed_params } else { entry.params };
+        let params =
+            if entry.input.document.is_some() { entry.listed_params } else { entry.params };
         for (param, values) in values.all().take(params.len()).filter(|it| !is_named(it.0.key)) {
             let is_mistake = scope.mistakes.iter().any(|mistake| mistake.param().0 == param.key);
             // "mistake: none" would contradict a mistake that another parameter switches on.
-            let is_protocol = param.major
+            let is_protocol = param.rank == Rank::Major
                 && matches!(param.range, Range::Choice(_))
                 && (param.key != "mistake" || scope.mistakes.is_empty());
             if coverage.size.contains(&param.key) {
-                scope.size.push(setting(entry, param, values));
+                scope.size.push(setting(param, values));
             } else if values.len() > 1 || !is_mistake && (is_protocol || values != [param.default])
             {
-                scope.settings.push(setting(entry, param, values));
+                scope.settings.push(setting(param, values));
             }
         }
         scope
@@ -245,11 +251,21 @@ impl Values<'_> {
     }
 
     fn is_unsearched(&self, key: &str) -> bool {
-        self.entry.unsearched.iter().any(|(param, setting)| *param == key && self.have(setting))
+        self.entry
+            .check
+            .unsearched
+            .iter()
+            .any(|choice| choice.param == key && self.have(choice.under))
     }
 
     fn mistakes(&self) -> Vec<&'static Mistake> {
-        self.entry.coverage.mistakes.iter().filter(|mistake| self.have(mistake.setting)).collect()
+        self.entry
+            .check
+            .coverage
+            .mistakes
+            .iter()
+            .filter(|mistake| self.have(mistake.setting))
+            .collect()
     }
 }
 
@@ -263,15 +279,15 @@ fn rate_of(budget: Budget) -> Dial {
 }
 
 /// A parameter with its values: "keys: 10,000", "cores: 1 to 8".
-fn setting(entry: &Entry, param: &Param, values: &[i64]) -> String {
+fn setting(param: &Param, values: &[i64]) -> String {
     if let [value] = values {
-        return entry.setting(param, *value);
+        return param.setting(*value);
     }
     let text = match param.range {
         Range::Linear(..) | Range::Log(..) => span(values, &|it| thousands(&it.to_string())),
         Range::Choice(_) | Range::Switch => {
             // Some words contain commas.
-            let words: Vec<_> = values.iter().map(|it| entry.in_words(param, *it)).collect();
+            let words: Vec<_> = values.iter().map(|it| param.in_words(*it)).collect();
             words.join(if words.iter().any(|it| it.contains(',')) { "; " } else { ", " })
         }
     };
@@ -281,7 +297,7 @@ fn setting(entry: &Entry, param: &Param, values: &[i64]) -> String {
 /// The words for a key and a value as a link has them.
 fn written_setting(entry: &Entry, (key, value): (&str, &str)) -> Option<String> {
     let param = entry.params.iter().find(|param| param.key == key)?;
-    Some(entry.setting(param, param.read(value).ok()?))
+    Some(param.setting(param.read(value).ok()?))
 }
 
 /// One number, or the least and the greatest of several.
@@ -299,4 +315,9 @@ fn lower_initial(label: &str) -> String {
         initial.make_ascii_lowercase();
     }
     label
+}
+
+/// A label with a value and its unit.
+fn labelled(label: &str, value: &str, unit: &str) -> String {
+    [label, ": ", value, if unit.is_empty() { "" } else { " " }, unit].concat()
 }

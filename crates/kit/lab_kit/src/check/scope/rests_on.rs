@@ -193,8 +193,8 @@ impl Change {
         let mistake = mistakes(entry, &params).into_iter().find(|it| it.param().0 == param.key);
         let mistake = mistake.map(|mistake| mistake.text);
         let from = proof.params[index];
-        let (proved, changed) = (entry.setting(param, from), entry.setting(param, to));
-        let value = entry.in_words(param, to);
+        let (proved, changed) = (param.setting(from), param.setting(to));
+        let value = param.in_words(to);
         Some(Change {
             param,
             from,

@@ -124,7 +124,7 @@ struct Runs<'a> {
 impl Runs<'_> {
     /// The runs of a recipe under each seed, each at its end.
     fn of<'a>(&'a self, recipe: &'a Recipe) -> impl Iterator<Item = Run> + 'a {
-        let Stop { at, steps } = self.entry.measure.stop;
+        let Stop { at, steps } = self.entry.measure.length.stop;
         let (first, began) =
             recipe.inputs.last().map_or((0, 0), |input| (input.step, input.at.as_micros()));
         let until = if at == Time::END { at } else { at + Span::micros(began) };
@@ -160,13 +160,11 @@ impl Runs<'_> {
             it.fault_rates.random_fault_every = Span::ZERO
         });
         for (index, param) in entry.params.iter().enumerate() {
-            let (own, theirs) =
-                (entry.setting(param, chosen.params[index]), searched.params[index]);
+            let (own, theirs) = (param.setting(chosen.params[index]), searched.params[index]);
             if chosen.params[index] != theirs {
-                let name =
-                    format!("{own} (the model checker has {})", entry.in_words(param, theirs));
+                let name = format!("{own} (the model checker has {})", param.in_words(theirs));
                 try_without(name, &|it| it.params[index] = theirs);
-            } else if entry.coverage.fault_params.iter().any(|it| it.0 == param.key) {
+            } else if entry.check.coverage.fault_params.iter().any(|it| it.param == param.key) {
                 let name = format!("{own} (the model checker has its budgets instead)");
                 try_without(name, &|it| it.params[index] = 0);
             }

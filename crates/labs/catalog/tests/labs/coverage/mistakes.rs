@@ -6,7 +6,6 @@ use kernel::{Kind, Verdict};
 use lab_kit::check::findings::{Answer, End};
 use lab_kit::check::scope::{mistakes, read_limits};
 use lab_kit::check::{Mistake, words};
-use lab_kit::steps::Second;
 use lab_kit::{Entry, Preset};
 
 tests! {
@@ -32,7 +31,7 @@ const UNCAUGHT_PRESETS: &[(&str, &str, &str)] = &[
 fn every_value_of_a_param_for_mistakes_is_declared(entry: &'static Entry) {
     let Some(param) = entry.params.iter().find(|param| param.key == "mistake") else { return };
     for value in (1..=param.range.bounds().1).map(|value| param.write(value)) {
-        let mut declared = entry.coverage.mistakes.iter().map(Mistake::param);
+        let mut declared = entry.check.coverage.mistakes.iter().map(Mistake::param);
         assert!(declared.any(|it| it == ("mistake", &value)), "{}: {value}", entry.card.slug);
     }
 }
@@ -42,20 +41,20 @@ fn every_mistake_is_caught_and_its_fix_removes_the_counterexample(
 ) -> Vec<Result<(), String>> {
     let caught =
         |it: &Mistake| catch_mistake(entry, it).map_err(|why| format!("“{}” {why}", it.setting));
-    entry.coverage.mistakes.iter().map(caught).collect()
+    entry.check.coverage.mistakes.iter().map(caught).collect()
 }
 
 fn every_preset_with_a_mistake_or_a_broken_law_fails_its_search(
     entry: &'static Entry,
 ) -> Vec<Result<(), String>> {
-    let presets = Second::other_presets(entry).filter(|_| entry.card.check.is_some());
+    let presets = entry.searched_presets().filter(|_| entry.card.check.is_some());
     let failure = |it: &Preset| Some((it.key, catch_preset(entry, it).err()?));
     unexcused(entry, &presets.filter_map(failure).collect::<Vec<_>>(), UNCAUGHT_PRESETS)
 }
 
 fn catch_mistake(entry: &'static Entry, mistake: &Mistake) -> Result<(), String> {
     let mut params = entry.corrected_defaults();
-    if let Some(small) = entry.small {
+    if let Some(small) = entry.check.small {
         small.turn(entry, &mut params);
     }
     let parts = mistake.needs.split('&').chain(mistake.setting.split('&'));

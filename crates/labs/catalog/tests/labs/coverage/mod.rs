@@ -19,7 +19,7 @@ struct Search {
 impl Search {
     /// The search of these parameter values, or of the small system where they are too large.
     fn new(entry: &Entry, mut params: Vec<i64>, preset: Option<&str>, states: u64) -> Search {
-        let small = entry.small.filter(|small| small.is_proposed(entry, &params));
+        let small = entry.check.small.filter(|small| small.is_proposed(entry, &params));
         if let Some(small) = small {
             small.turn(entry, &mut params);
         }

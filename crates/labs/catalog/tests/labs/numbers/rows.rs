@@ -28,14 +28,14 @@ type Lines = Vec<Result<String, String>>;
 /// The lines of a lab. Rows of one source stand together.
 pub fn of(entry: &'static Entry) -> Lines {
     let mut lines = Vec::new();
-    for tally in entry.tallies {
+    for tally in entry.check.tallies {
         let counts = (0..tally.published.len()).map(|nth| of_tally(entry, tally, nth));
         lines.extend(counts.map(|count| line(entry, count, None)));
     }
-    for trial in entry.trials {
+    for trial in entry.check.trials {
         lines.extend(of_trial(entry, *trial, None));
     }
-    for grid in entry.grids.iter().filter(|grid| !grid.claim.text.is_empty()) {
+    for grid in entry.check.grids.iter().filter(|grid| !grid.claim.text.is_empty()) {
         let reason = grid.claim.differs;
         lines.extend(explained(vec![line(entry, of_grid(entry, grid), reason)], reason));
     }
@@ -236,7 +236,7 @@ fn setting(entry: &Entry, scene: &str) -> String {
             .params
             .iter()
             .find(|param| param.key == key)
-            .map(|param| capital(&entry.setting(param, param.read(value).expect(scene)))),
+            .map(|param| capital(&param.setting(param.read(value).expect(scene)))),
     });
     words.collect::<Vec<_>>().join(" · ")
 }

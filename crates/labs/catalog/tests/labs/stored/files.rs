@@ -30,7 +30,7 @@ fn encoded(text: &str) -> [Vec<u8>; 5] {
 
 /// A line for each table, if the lab loads files. The encoding does not change a digest.
 pub fn digests(entry: &Entry) -> Vec<String> {
-    let Some(intake) = entry.intake else { return Vec::new() };
+    let Some(intake) = entry.input.intake else { return Vec::new() };
     let line = |(name, text): (&str, &str)| {
         let digests =
             encoded(text).map(|bytes| intake.read(name, &bytes, None).ok().map(|data| data.digest));

@@ -109,7 +109,7 @@ fn lines_and_sections_have_the_same_verdicts() {
 }
 
 fn grid(key: &str) -> Vec<(Vec<i64>, bool, bool)> {
-    let grid = entry().grids.iter().find(|grid| grid.key == key).expect("it is in the list");
+    let grid = entry().check.grids.iter().find(|grid| grid.key == key).expect("it is in the list");
     let cell = |cell| {
         let params = grid.params(entry().params, cell);
         let claimed = (grid.claim.holds)(&params);
@@ -320,11 +320,11 @@ fn break_it_leaves_the_lock_locked() {
     for steps in [0, 1, 2, 20] {
         let mut run = run_of(preset("two-and-two"));
         run.advance(Time::END, steps);
-        let action = entry().injected_fault(run.machine()).expect("it is whole");
+        let action = entry().fault_action(run.machine()).expect("it is whole");
         run.take(UserAction::Say(action.into())).expect("it is on the menu");
         run.advance(Time::END, 1_000);
         assert_eq!(broken(&run), [NO_DEADLOCK], "after {steps} steps");
-        assert_eq!(entry().injected_fault(run.machine()), None);
+        assert_eq!(entry().fault_action(run.machine()), None);
     }
 }
 
@@ -404,7 +404,7 @@ fn runs_measure_what_the_textbooks_say() {
             while !work.advance(10_000) {}
             table.put(chunk, &work.finish());
         }
-        for formula in entry().formulas {
+        for formula in entry().measure.formulas {
             let Ok(value) = formula.of(&recipe) else { continue };
             let at = metrics.iter().position(|info| info.key == formula.metric).unwrap();
             let found = table.distribution(0, at).expect("it was measured");

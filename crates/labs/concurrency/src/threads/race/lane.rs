@@ -6,7 +6,7 @@ use crate::threads::program::Id;
 use crate::threads::setup::{RunAs, Setup};
 use crate::threads::state::{Lifecycle, State};
 use kernel::{Machine, Model, RecordedInput, Span, Time, UserAction};
-use lab_kit::steps::Second;
+use lab_kit::play::driver;
 
 /// The threads or processes that run the job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -75,7 +75,7 @@ impl Lane {
         let user_action = UserAction::Say(model.write_action(&Action::Crash(FIRST_WORKER)).into());
         let workers = vec![Vec::new(); runner.workers().into()];
         let mut lane = Lane { runner, workers, took: Span::ZERO, crash: None, finished: 0 };
-        let mut world = Second::world(model, 1);
+        let mut world = driver::world(model, 1);
         while world.step() == 0 || !world.state().is_over() {
             let at = crash.map(|after| world.now().max(Time::ZERO + after));
             let due = at.filter(|at| world.next_due().is_some_and(|due| *at <= due));

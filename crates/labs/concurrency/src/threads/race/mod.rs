@@ -4,16 +4,16 @@
 //! starts. This model only reports when each lane ends.
 
 mod lane;
-mod steps;
+mod play;
 #[cfg(feature = "view")]
 mod view;
 
-pub(super) use steps::STEPS;
+pub(super) use play::PLAY;
 
 use super::setup::{Program, Setup};
 use kernel::{Class, Cx, Law, Model, Said, Search, Span, Time, Tone};
 use lab_kit::measure::numbers::stopwatch;
-use lab_kit::steps::SecondModel;
+use lab_kit::play::Driver;
 use lane::{Lane, Runner};
 use std::rc::Rc;
 
@@ -156,10 +156,7 @@ impl Model for Race {
     }
 }
 
-impl SecondModel for Race {
-    const PARAMS: &'static [&'static str] =
-        &["cores", "work", "io", "start", "copy", "switch", "quantum"];
-
+impl Driver for Race {
     fn build(params: &[i64]) -> Result<Race, String> {
         let program = if params.last() == Some(&WAITS) { Program::Wait } else { Program::Compute };
         let setup = Setup {
@@ -173,7 +170,7 @@ impl SecondModel for Race {
     }
 
     fn summary(&self, state: &Option<Job>) -> String {
-        steps::of_job(self, state.as_ref()).map_or_else(
+        play::of_job(self, state.as_ref()).map_or_else(
             || "Three lanes wait for a job: one thread, four threads under a GIL, and four processes.".to_owned(),
             |outcome| outcome.text,
         )

@@ -4,7 +4,7 @@ use super::lane::{Activity, Lane, Runner};
 use super::{Job, Race};
 use kernel::Frame;
 use lab_kit::measure::numbers::{counted, stopwatch};
-use lab_kit::steps::SecondModel;
+use lab_kit::play::Driver;
 use lab_kit::view::Scene;
 use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, TimeAxis, cross, label};
 use widgets::tag;

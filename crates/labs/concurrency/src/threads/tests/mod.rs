@@ -7,12 +7,10 @@ mod scenarios;
 use kernel::check::{Answer, Caps, Checker, Outcome, Report, Timing, Witness};
 use kernel::{Budget, Budgets, Machine, Recipe, Run, Time, UserAction, Verdict, World};
 
-use super::Threads;
-use super::amdahl;
 use super::model::{Action, CANCELS, CRASHES, Event};
 use super::program::Id;
-use super::properties;
 use super::setup::{RunAs, Setup};
+use super::{Threads, amdahl, properties};
 use lab_kit::Entry;
 
 /// No crash and no cancel.
@@ -280,7 +278,7 @@ fn judge_the_room(run: &Run, place: &str) {
 #[test]
 fn the_room_agrees_with_the_state_whatever_hands_do() {
     let mut seeds = 1_u64;
-    for preset in lab_kit::steps::Second::other_presets(entry()) {
+    for preset in entry().searched_presets() {
         for run_as in 0..3 {
             let mut recipe = entry().recipe(preset);
             recipe.params[3] = run_as;
@@ -432,7 +430,7 @@ fn closed_forms_agree_with_the_measured_points() {
         let of = |formula: &&lab_kit::measure::Formula| {
             formula.name == name && formula.metric == "speed_up"
         };
-        let formula = entry().formulas.iter().find(of).expect("the lab has it");
+        let formula = entry().measure.formulas.iter().find(of).expect("the lab has it");
         let value = formula.of(&with(&turned)).expect("it holds here");
         let ratio = model(&turned).measured().here / value;
         assert!((0.95..=1.0).contains(&ratio), "{name}: {ratio}");
@@ -442,7 +440,7 @@ fn closed_forms_agree_with_the_measured_points() {
 /// Every cell of every grid comes out as published; the largest tables are left to the page.
 #[test]
 fn grids_come_out_as_published() {
-    for grid in entry().grids {
+    for grid in entry().check.grids {
         let (mut held, mut broken) = (0, 0);
         for cell in 0..grid.cells() {
             let params = grid.params(entry().params, cell);

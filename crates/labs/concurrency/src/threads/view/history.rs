@@ -86,7 +86,7 @@ mod tests {
     #[test]
     fn no_core_and_no_thread_does_two_things_at_once() {
         let entry = lab_kit::testing::entry::<Threads>();
-        for preset in lab_kit::steps::Second::other_presets(entry) {
+        for preset in entry.searched_presets() {
             let recipe = entry.recipe(preset);
             let machine = entry.machine(&recipe, None).expect("a preset makes a machine");
             let mut run = Run::new(machine, recipe);

@@ -17,7 +17,7 @@ use super::store::{Layout, Store};
 use super::trees::{B_TREE, LSM_TREE, Trees};
 use super::words::error;
 use kernel::rng::{below, keyed};
-use lab_kit::guide::Go::{Do, InjectedFault, Rest};
+use lab_kit::guide::Go::{Do, InjectFault, Rest};
 use lab_kit::testing::{Driver, broken};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -248,7 +248,7 @@ fn bloom_filters_and_leveled_compaction_save_reads() {
 
 #[test]
 fn an_import_past_the_indexes_breaks_the_law_and_a_write_does_not() {
-    assert_eq!(broken(&LAB.play("requests=0", &[InjectedFault, Rest])), [SAME]);
+    assert_eq!(broken(&LAB.play("requests=0", &[InjectFault, Rest])), [SAME]);
     assert!(broken(&LAB.play("requests=0", &[Do("write"), Do("ask-customer")])).is_empty());
     LAB.assert_inputs_in_time();
 }

@@ -48,7 +48,7 @@ fn rules(lab: &Isolation, level: Level) -> Rules {
 
 /// The address of the end of a wrong round at a level.
 fn wrong_round(lab: &Isolation, level: Level) -> Option<String> {
-    let slug = Isolation::CARD.slug;
+    let slug = Isolation::SPEC.card.slug;
     let entry = crate::LABS.iter().find(|it| it.card.slug == slug)?.here()?;
     let value = |(param, value): (&Param, &i64)| match param.key {
         "level" => level as i64,

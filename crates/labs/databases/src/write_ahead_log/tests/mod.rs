@@ -29,7 +29,7 @@ fn the_actions_of_presets_come_in_time() {
 
 #[test]
 fn each_preset_breaks_the_laws_that_its_note_is_about() {
-    for preset in WriteAheadLog::PRESETS {
+    for preset in WriteAheadLog::SPEC.presets {
         let expected: &[&str] = match preset.key {
             "no-log" | "page-before-log" => &[ATOMIC],
             "fsync-later" | "commits-at-risk" => &[DURABLE],
@@ -190,7 +190,7 @@ fn the_formulas_hold_away_from_the_presets() {
         (1, "commits-at-risk&window=8&fsync-time=2&cut-every=200", 10, 0.06),
         (2, "long-recovery&checkpoint-every=4&cut-every=300", 10, 0.05),
     ] {
-        let formula = &WriteAheadLog::FORMULAS[nth];
+        let formula = &WriteAheadLog::SPEC.measure.formulas[nth];
         let (theory, is) =
             (formula.of(&LAB.recipe(scene)).unwrap(), mean(scene, formula.metric, seeds));
 
@@ -276,7 +276,7 @@ fn the_laws_agree_with_a_ledger_under_random_actions() {
                 .filter(|it| it.step == frame.step)
                 .for_each(|it| ledger.note(it.fact));
         }
-        let (broken, link) = (broken(&run), kernel::link::write(WriteAheadLog::PARAMS, &run));
+        let (broken, link) = (broken(&run), kernel::link::write(WriteAheadLog::SPEC.params, &run));
         let is_judged_wrong = [ATOMIC, DURABLE, ONCE].iter().any(|law| broken.contains(law));
         let may_be_hidden = ledger.has_repeated || broken.contains(&COVERED);
         assert!(is_judged_wrong == ledger.is_wrong || is_judged_wrong && may_be_hidden, "{link}");

@@ -2,13 +2,13 @@
 //!
 //! The user takes Alice's part. Mallory appears only when the user lets her steal the code.
 
-mod steps;
+mod play;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]
 mod view;
 
-pub(super) use steps::STEPS;
+pub(super) use play::PLAY;
 
 use super::fact::Fact;
 use super::messages::Person::{Alice, Mallory};
@@ -19,7 +19,7 @@ use super::scopes::{Scope, Scopes, Status};
 use super::state::State;
 use super::step::Step;
 use kernel::{Cx, Model, Span};
-use lab_kit::steps::Extension;
+use lab_kit::play::Extension;
 use std::rc::Rc;
 
 const EXAMPLE: &str = "alice";
@@ -116,8 +116,6 @@ impl Visit {
 impl Extension for Visit {
     type Lab = Login;
     type Action = Press;
-
-    const PARAMS: &'static [&'static str] = &["pkce", "client"];
 
     fn build(params: &[i64]) -> Result<Login, String> {
         Ok(Login {
@@ -246,7 +244,7 @@ impl Extension for Visit {
     }
 
     fn summary(&self, lab: &Login, state: &State) -> String {
-        steps::of_visit(self, lab, state).map_or_else(
+        play::of_visit(self, lab, state).map_or_else(
             || "Your browser shows the site Photos. Your account is at the site Accounts.".into(),
             |outcome| outcome.text,
         )

@@ -1,6 +1,6 @@
 //! The sentences of a login by hand.
 
-use super::STEPS;
+use super::PLAY;
 use crate::oauth::Login;
 use crate::oauth::properties::{NO_TAKEOVER, NO_TOKEN};
 use kernel::Run;
@@ -16,7 +16,7 @@ fn pressed(scene: &str, presses: &[&str]) -> Run {
 
 #[track_caller]
 fn says(run: &Run, words: &str) {
-    let text = (STEPS.outcome)(run.machine()).unwrap().text;
+    let text = (PLAY.outcome)(run.machine()).unwrap().text;
     assert!(text.contains(words), "{text}");
 }
 
@@ -37,7 +37,7 @@ fn the_token_opens_only_what_the_user_has_allowed() {
 
 #[test]
 fn the_first_step_is_done_only_with_the_login() {
-    let is_used = |presses| STEPS.is_used.unwrap()(pressed("log-in", presses).machine());
+    let is_used = |presses| PLAY.is_used.unwrap()(pressed("log-in", presses).machine());
     assert!(![&[][..], &["allow"], &["deny"]].into_iter().any(is_used));
     assert!(is_used(&["allow", "exchange"]));
 }

@@ -5,7 +5,7 @@ use crate::oauth::params::Login;
 use crate::oauth::scopes::{Scope, Status};
 use crate::oauth::view::diagram_of_user;
 use kernel::Frame;
-use lab_kit::steps::Extension;
+use lab_kit::play::Extension;
 use lab_kit::view::Scene;
 use lab_kit::view::pick::{Hear, press};
 use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, Tile, label, window};

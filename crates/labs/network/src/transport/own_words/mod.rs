@@ -1,10 +1,10 @@
 //! The user's own words, one in each packet. Each sending is a new transfer by the lab's rules.
 
-mod steps;
+mod play;
 #[cfg(test)]
 mod tests;
 
-pub(super) use steps::STEPS;
+pub(super) use play::PLAY;
 
 use super::messages::{Action, Event, Fact};
 use super::packet::Protocol;
@@ -12,7 +12,7 @@ use super::params::{Example, Protocols, Transport};
 use super::properties::State;
 use super::transfer::{Step, Transfer};
 use kernel::{Cx, Model, Span, nested};
-use lab_kit::steps::Extension;
+use lab_kit::play::Extension;
 use std::rc::Rc;
 
 const EXAMPLE: &str = "Do not cut the red wire";
@@ -67,9 +67,6 @@ impl OwnWords {
 impl Extension for OwnWords {
     type Lab = Transport;
     type Action = Send;
-
-    const PARAMS: &'static [&'static str] =
-        &["loss", "mistake", "window", "round-trip", "overtaking"];
 
     fn build(params: &[i64]) -> Result<Transport, String> {
         let (example, protocol) = (Example::Sentence, Protocols::Both);

@@ -1,6 +1,6 @@
 //! The sentences about the user's words.
 
-use super::STEPS;
+use super::PLAY;
 use crate::transport::Transport;
 use crate::transport::properties::ARRIVES;
 use lab_kit::testing::{Driver, broken};
@@ -22,7 +22,7 @@ fn udp_skips_a_lost_word_and_tcp_resends_it() {
     ] {
         let run =
             LAB.scripted(scene, &[("send:an earlier and longer text", 60_000), (action, 60_000)]);
-        let text = (STEPS.outcome)(run.machine()).unwrap().text;
+        let text = (PLAY.outcome)(run.machine()).unwrap().text;
         assert!(text.contains(words), "{text}");
         assert_eq!(broken(&run), laws);
     }
@@ -31,7 +31,7 @@ fn udp_skips_a_lost_word_and_tcp_resends_it() {
 #[cfg(feature = "view")]
 #[test]
 fn the_last_picture_has_the_handshake_and_the_cause_of_a_resend() {
-    use lab_kit::steps::{Extension, extended};
+    use lab_kit::play::{Extension, extended};
     use lab_kit::view::{Callbacks, Scene};
     for width in [390, 1_000] {
         let picture = |actions| {

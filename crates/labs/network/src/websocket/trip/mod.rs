@@ -3,18 +3,18 @@
 //! It has no rule of its own. A trip is a run of [`WebSocket`] in which nobody else sends, played to its end when the
 //! message is sent. This model only tells when the message arrives.
 
+mod play;
 mod record;
-mod steps;
 #[cfg(feature = "view")]
 mod view;
 
-pub(super) use steps::STEPS;
+pub(super) use play::PLAY;
 
 use super::WebSocket;
 use super::transport::Transport;
 use kernel::{Class, Cx, Draw, Law, Model, Said, Search, Span, Time, Tone};
 use lab_kit::measure::numbers::measured_duration;
-use lab_kit::steps::SecondModel;
+use lab_kit::play::Driver;
 use record::Record;
 use std::rc::Rc;
 
@@ -177,10 +177,7 @@ impl Model for Trips {
     }
 }
 
-impl SecondModel for Trips {
-    const PARAMS: &'static [&'static str] =
-        &["cursor", "poll-every", "latency", "retry", "keep-alive"];
-
+impl Driver for Trips {
     fn build(params: &[i64]) -> Result<Trips, String> {
         Ok(Trips { transports: WebSocket { only: None, ..WebSocket::of(params)? } })
     }
@@ -188,7 +185,7 @@ impl SecondModel for Trips {
     fn summary(&self, state: &Option<Trip>) -> String {
         state.as_ref().map_or_else(
             || "A server and a page are connected by polling, long polling, server-sent events and a WebSocket.".into(),
-            |trip| steps::of_trip(trip).text,
+            |trip| play::of_trip(trip).text,
         )
     }
 

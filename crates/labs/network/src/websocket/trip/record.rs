@@ -6,7 +6,7 @@ use crate::websocket::model::{Action, Event};
 use crate::websocket::transport::{Party, Transport};
 use crate::websocket::wire::Message;
 use kernel::{Machine, Model, RecordedInput, Span, Time, UserAction, World};
-use lab_kit::steps::{Second, frame};
+use lab_kit::play::{driver, frame};
 
 /// The mean time between the texts that page and server send by themselves: about four months.
 const NEVER: Span = Span::secs(10_000_000);
@@ -94,7 +94,7 @@ impl Delivery {
 /// A world whose connections are all open, and in which nobody sends.
 fn quiet(transports: &WebSocket) -> World<WebSocket> {
     let mut world =
-        Second::world(WebSocket { news_every: NEVER, words_every: NEVER, ..transports.clone() }, 1);
+        driver::world(WebSocket { news_every: NEVER, words_every: NEVER, ..transports.clone() }, 1);
     // A text that is due before the connections are open is skipped, and the next comes much later.
     for party in [Party::Server, Party::Page] {
         let offers =

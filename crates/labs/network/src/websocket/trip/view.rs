@@ -5,7 +5,7 @@ use super::{Trip, Trips, duration};
 use crate::websocket::transport::{Party, Transport};
 use crate::websocket::wire::Message;
 use kernel::{Frame, Span};
-use lab_kit::steps::SecondModel;
+use lab_kit::play::Driver;
 use lab_kit::view::Scene;
 use widgets::circle::Place;
 use widgets::diagram::{

@@ -1,17 +1,17 @@
 //! Seats are sold by hand: a buyer comes only when the user sends it, for the user's seat, and tries once.
 
-mod steps;
+mod play;
 #[cfg(test)]
 mod tests;
 
-pub(super) use steps::STEPS;
+pub(super) use play::PLAY;
 
 use super::messages::{Action, Event, Fact, Who};
 use super::model::{Cx, State};
 use super::rules::{Lock, Mistake, OneSeat, Phase, Scope, Wants};
 use kernel::{Model, NodeStatus, Span};
 use lab_kit::Lab;
-use lab_kit::steps::Extension;
+use lab_kit::play::Extension;
 
 /// So many seats have room in one row on a phone.
 const SEATS: u8 = 10;
@@ -96,8 +96,6 @@ impl Sale {
 impl Extension for Sale {
     type Lab = OneSeat;
     type Action = Order;
-
-    const PARAMS: &'static [&'static str] = &["guard", "lock", "lifetime", "pause", "payment"];
 
     fn build(params: &[i64]) -> Result<OneSeat, String> {
         Ok(OneSeat {

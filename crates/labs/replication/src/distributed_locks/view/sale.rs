@@ -9,7 +9,7 @@ use crate::distributed_locks::rules::{Lock, OneSeat, Phase};
 use crate::distributed_locks::sale::{End, Order, Plot, Sale};
 use kernel::Frame;
 use lab_kit::Lab;
-use lab_kit::steps::Extension;
+use lab_kit::play::Extension;
 use lab_kit::view::Scene;
 use lab_kit::view::pick::{Hear, press, rove};
 use lab_kit::view::stage::{Shown, draw};

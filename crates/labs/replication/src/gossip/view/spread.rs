@@ -94,7 +94,7 @@ mod tests {
     fn after(presses: &[&str]) -> (Option<Spread>, String) {
         let entry = lab_kit::testing::entry::<FailureDetector>();
         let (run, sentence) = lab_kit::presses::pressed(entry, "by-hand", presses);
-        (Spread::of(&lab_kit::steps::frame(run.machine()).unwrap()), sentence)
+        (Spread::of(&lab_kit::play::frame(run.machine()).unwrap()), sentence)
     }
 
     #[test]

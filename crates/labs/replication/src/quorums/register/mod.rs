@@ -3,14 +3,14 @@
 //! The store's own rules run inside, with the client as the coordinator. This model notes which number each version
 //! stands for, and which replicas counted towards each quorum.
 
-mod steps;
+mod play;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]
 mod view;
 mod words;
 
-pub(super) use steps::STEPS;
+pub(super) use play::PLAY;
 
 use super::messages::{Action, CLIENT, Event, Fact, Message, Node};
 use super::model::{Coordinator, Phase, ReplicatedStore, State};
@@ -19,7 +19,7 @@ use super::version::Siblings;
 use kernel::{Class, Cx, Law, Model, NodeStatus, Place, Said, Search, Span, nested};
 use lab_kit::Lab;
 use lab_kit::check::seen;
-use lab_kit::steps::SecondModel;
+use lab_kit::play::Driver;
 
 /// The largest value. It has room in the tile of one of five replicas on a phone.
 const VALUE_MAX: u16 = 999;
@@ -347,8 +347,7 @@ impl Model for Register {
     }
 }
 
-impl SecondModel for Register {
-    const PARAMS: &'static [&'static str] = &["r", "w", "n", "repair"];
+impl Driver for Register {
     const BY_CLOCK: bool = false;
 
     fn build(params: &[i64]) -> Result<Register, String> {

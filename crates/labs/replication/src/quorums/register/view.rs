@@ -4,7 +4,7 @@ use super::{End, Register, Request, Session, version, words};
 use crate::quorums::messages::{CLIENT, Event, Node};
 use crate::quorums::view::{READ, WRITE};
 use kernel::{Frame, Model, Tone};
-use lab_kit::steps::SecondModel;
+use lab_kit::play::Driver;
 use lab_kit::view::Scene;
 use lab_kit::view::stage::layout::Places;
 use lab_kit::view::stage::{Shown, draw};

@@ -33,7 +33,7 @@ fn the_cart_forks_and_is_merged() {
 
 #[test]
 fn fresh_reads_are_as_published_and_as_measured() {
-    let formula = |scene| LAB.formulas[0].of(&LAB.begin(scene).unwrap()).unwrap();
+    let formula = |scene| LAB.measure.formulas[0].of(&LAB.begin(scene).unwrap()).unwrap();
     assert!((formula("fast-writes") - 94.0).abs() < 1.0);
     assert!((formula("slow-writes") - 41.0).abs() < 1.0);
     for scene in ["slow-writes&pause=200", "slow-writes&r=2", "slow-writes&n=5&r=2&w=2"] {

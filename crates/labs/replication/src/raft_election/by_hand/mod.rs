@@ -1,7 +1,7 @@
 //! The run that *Play* opens on: only the user writes, and each write has the user's own text.
 
+mod play;
 mod sentence;
-mod steps;
 #[cfg(test)]
 mod tests;
 
@@ -9,9 +9,9 @@ use super::log::Write;
 use super::messages::{Action, Event, Fact};
 use super::model::{Failover, Role, Server, State};
 use kernel::{Cx, Model, Span};
-use lab_kit::steps::Extension;
+use lab_kit::play::Extension;
 
-pub(super) use steps::STEPS;
+pub(super) use play::PLAY;
 
 /// The label of the entry that the picture marks as the user's.
 pub(super) const YOURS: &str = "Your latest write in the leader’s log";
@@ -119,9 +119,6 @@ impl Client {
 impl Extension for Client {
     type Lab = Failover;
     type Action = Request;
-
-    const PARAMS: &'static [&'static str] =
-        &["mistake", "servers", "timeout", "jitter", "latency", "heartbeat"];
 
     fn build(params: &[i64]) -> Result<Failover, String> {
         Ok(Failover {

@@ -5,7 +5,7 @@ use crate::raft_election::log::{Fate, Write};
 use crate::raft_election::model::{Failover, Mistake, Role, State};
 use kernel::{Machine, Tone};
 use lab_kit::measure::numbers::list;
-use lab_kit::steps::{Outcome, extended};
+use lab_kit::play::{Outcome, extended};
 
 pub fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let (frame, client) = extended::<Client>(machine)?;

@@ -1,16 +1,16 @@
 //! Brokers join by hand: the cluster starts empty, and has no log partitions.
 
-mod steps;
+mod play;
 #[cfg(test)]
 mod tests;
 
-pub(super) use steps::STEPS;
+pub(super) use play::PLAY;
 
 use super::messages::{Action, Event, Fact};
 use super::model::{Coordination, Cx, Input, State};
 use kernel::{Model, NodeStatus, Span};
 use lab_kit::Lab;
-use lab_kit::steps::Extension;
+use lab_kit::play::Extension;
 
 /// So many brokers have room for their names on a phone.
 const BROKERS: u8 = 4;
@@ -65,8 +65,6 @@ fn znode(state: &State, broker: u8) -> Option<u32> {
 impl Extension for Joining {
     type Lab = Coordination;
     type Action = Join;
-
-    const PARAMS: &'static [&'static str] = &["watch", "timeout", "ephemeral", "pause"];
 
     fn build(params: &[i64]) -> Result<Coordination, String> {
         let model = Coordination::build(params, None)?;

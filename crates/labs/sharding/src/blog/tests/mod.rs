@@ -134,7 +134,7 @@ fn link(run: &Run) -> String {
 fn posts_of_a_file_are_written_in_their_order() {
     let line = |nth: u32| format!("{{\"user\":\"u{}\",\"text\":\"text {nth}\"}}\n", nth % 3);
     let file: String = (0..12).map(line).collect();
-    let intake = LAB.entry().intake.expect("the lab takes data");
+    let intake = LAB.entry().input.intake.expect("the lab takes data");
     let data = intake.read("posts.jsonl", file.as_bytes(), None).expect("these are posts");
     assert_eq!(data.summary, "12 posts of 3 users");
     let recipe = Recipe { data: Some(data.digest), ..LAB.turned("at-work", &[("writes", 40)]) };

@@ -186,7 +186,8 @@ fn rendezvous_refuses_more_than_a_page_can_weigh() {
 
 #[test]
 fn your_keys_take_the_place_of_the_generated() {
-    let read = |name: &str, bytes: &[u8]| HashRing::INTAKE.unwrap().read(name, bytes, None);
+    let read =
+        |name: &str, bytes: &[u8]| HashRing::SPEC.input.intake.unwrap().read(name, bytes, None);
     let data = read("keys.txt", b"a\n\nb\nc\n").unwrap();
     assert_eq!(data.summary, "3 keys, 1 empty line skipped");
     let recipe = Recipe { data: Some(data.digest), ..quiet(&[("lookups", 6)]) };
@@ -207,7 +208,8 @@ fn your_keys_take_the_place_of_the_generated() {
 
 #[test]
 fn your_shards_come_with_their_names_weights_and_zones() {
-    let read = |name: &str, bytes: &[u8]| HashRing::INTAKE.unwrap().read(name, bytes, None);
+    let read =
+        |name: &str, bytes: &[u8]| HashRing::SPEC.input.intake.unwrap().read(name, bytes, None);
     let file = b"[shards]\r\nname,weight,zone\r\neu,3,1\r\nus,,2\r\n[keys]\r\na\r\nb\r\n";
     let data = read("mine.txt", file).unwrap();
     assert_eq!(data.summary, "2 shards, 2 keys");

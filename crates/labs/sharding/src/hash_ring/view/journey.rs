@@ -96,7 +96,7 @@ mod tests {
             let turned = turned.iter().find(|(key, _)| *key == param.key);
             turned.map_or(param.default, |(_, value)| *value)
         };
-        let params = HashRing::PARAMS.iter().map(value).collect::<Vec<_>>();
+        let params = HashRing::SPEC.params.iter().map(value).collect::<Vec<_>>();
         let model = HashRing::build(&params, None).unwrap();
         let state = model.start().0;
         Shown { placed: model.placed(&state), model, state }

@@ -14,7 +14,7 @@ use crate::hash_ring::HashRing;
 
 /// A stop of the story, counted from 1.
 fn stop(nth: usize) -> Still {
-    reach(&HashRing::GUIDE.story[..nth])
+    reach(&HashRing::SPEC.guide.story[..nth])
 }
 
 fn reach(stops: &[Stop]) -> Still {

@@ -7,10 +7,9 @@ use widgets::diagram::{Colour, Fill, Rect, Tile, glide};
 use widgets::tag;
 use widgets::tag::Tag;
 
-use crate::id_schemes::IdSchemes;
 use crate::id_schemes::model::{Fact, Given};
 use crate::id_schemes::scheme::{SCHEMES, Scheme};
-use crate::id_schemes::words;
+use crate::id_schemes::{IdSchemes, words};
 
 /// For so long a request that failed, or got a duplicate, stays in sight.
 const KEPT: Span = Span::secs(2);
@@ -158,7 +157,7 @@ mod tests {
     fn a_duplicate_stays_in_sight_with_the_id_that_it_repeats() {
         let value =
             |param: &kernel::Param| if param.key == "random-bits" { 2 } else { param.default };
-        let params: Vec<i64> = IdSchemes::PARAMS.iter().map(value).collect();
+        let params: Vec<i64> = IdSchemes::SPEC.params.iter().map(value).collect();
         let model = IdSchemes::build(&params, None).unwrap();
         let mut world = World::new(model, 3, Recipe::default().fault_rates);
         while world.state().score(Scheme::Random).again == 0 {

@@ -197,7 +197,7 @@ fn runs_measure_what_the_formulas_say() {
             table.put(chunk, &work.finish());
         }
         let mut compared = 0;
-        for formula in LAB.entry().formulas {
+        for formula in LAB.entry().measure.formulas {
             let Ok(value) = formula.of(&recipe) else { continue };
             let at = metrics.iter().position(|info| info.key == formula.metric);
             let found = table.distribution(0, at.expect("the metric is there"));

@@ -16,7 +16,7 @@ fn world(turned: &[(&str, i64)]) -> World<Snowflake> {
         let turned = turned.iter().find(|(key, _)| *key == param.key);
         turned.map_or(param.default, |(_, value)| *value)
     };
-    let params: Vec<i64> = Snowflake::PARAMS.iter().map(value).collect();
+    let params: Vec<i64> = Snowflake::SPEC.params.iter().map(value).collect();
     let model = Snowflake::build(&params, None).expect("these parameters make a model");
     World::new(model, 7, Recipe::default().fault_rates)
 }
@@ -112,7 +112,7 @@ fn every_clock_is_in_sight() {
 /// What is shown at a stop of the story, counted from 1.
 fn stop(nth: usize) -> Shown {
     let entry = lab_kit::testing::entry::<Snowflake>();
-    let (run, _) = Stop::reach(entry, &Snowflake::GUIDE.story[..nth]).unwrap();
+    let (run, _) = Stop::reach(entry, &Snowflake::SPEC.guide.story[..nth]).unwrap();
     Shown::of(&World::<Snowflake>::frame(run.machine(), run.playhead().at).unwrap())
 }
 

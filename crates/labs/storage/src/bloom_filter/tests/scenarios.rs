@@ -7,7 +7,7 @@ use crate::bloom_filter::properties::{NEVER_FREE, NEVER_TAKEN};
 use bloom::sizing::{Size, blocked_rate, usual_rate};
 use kernel::rng::keyed;
 use kernel::{Model, Run, UserAction};
-use lab_kit::guide::Go::{Do, InjectedFault};
+use lab_kit::guide::Go::{Do, InjectFault};
 use lab_kit::guide::told;
 use lab_kit::testing::{Driver, broken};
 use std::collections::BTreeSet;
@@ -45,7 +45,7 @@ fn a_counting_filter_forgets_a_name_that_leaves() {
     let scene = "kind=counting&filled=on&visitors=off&seed=fbb2e1";
     let run = LAB.play(scene, &[Do("sign-up zoe"), Do("remove zoe")]);
     assert_eq!(values(&run), values(&LAB.play(scene, &[])));
-    assert!(broken(&LAB.play(scene, &[InjectedFault])).is_empty());
+    assert!(broken(&LAB.play(scene, &[InjectFault])).is_empty());
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn break_it_finds_two_names_in_any_filter() {
         "kind=blocked&hashes=1",
         "names=20000&bits=20&hashes=1",
     ] {
-        let run = LAB.play(scene, &[InjectedFault]);
+        let run = LAB.play(scene, &[InjectFault]);
         assert_eq!(broken(&run), [NEVER_FREE], "{scene}");
     }
 }

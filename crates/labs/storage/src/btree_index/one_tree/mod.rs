@@ -4,21 +4,21 @@
 
 #[cfg(feature = "view")]
 mod layout;
-mod steps;
+mod play;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]
 mod view;
 mod words;
 
-pub(super) use steps::STEPS;
+pub(super) use play::PLAY;
 
 use super::pool::Pool;
 use super::tree::{Cut, Page, PageId, Policy, Shape, Touch, Tree};
 use super::{IndexPages, Setup, properties};
 use kernel::{Class, Cx, Draw, Holds, Law, Model, Said, Search, Span};
 use lab_kit::check::seen;
-use lab_kit::steps::SecondModel;
+use lab_kit::play::Driver;
 use words::{Action, Event, Fact, Request};
 
 type Key = u128;
@@ -337,8 +337,7 @@ impl Model for OneTree {
     }
 }
 
-impl SecondModel for OneTree {
-    const PARAMS: &'static [&'static str] = &["split", "pool", "fill"];
+impl Driver for OneTree {
     const BY_CLOCK: bool = false;
 
     fn build(params: &[i64]) -> Result<OneTree, String> {

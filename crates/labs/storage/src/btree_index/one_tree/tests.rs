@@ -1,9 +1,9 @@
 //! The sentences of one tree, and the room of its picture.
 
-use super::{OneTree, STEPS};
+use super::{OneTree, PLAY};
 use crate::btree_index::IndexPages;
 use kernel::{Run, UserAction};
-use lab_kit::steps::frame;
+use lab_kit::play::frame;
 use lab_kit::testing::{broken, entry};
 
 fn start() -> Run {
@@ -11,9 +11,9 @@ fn start() -> Run {
 }
 
 fn sentence(run: &mut Run) -> String {
-    STEPS.finish(entry::<IndexPages>(), run);
+    PLAY.finish(entry::<IndexPages>(), run);
     assert_eq!(broken(run), [""; 0]);
-    (STEPS.outcome)(run.machine()).unwrap().text
+    (PLAY.outcome)(run.machine()).unwrap().text
 }
 
 fn press(run: &mut Run, action: &str) -> String {
@@ -22,7 +22,7 @@ fn press(run: &mut Run, action: &str) -> String {
 }
 
 fn break_it(run: &mut Run) -> String {
-    STEPS.fault_at(entry::<IndexPages>(), run.machine()).unwrap().take(run).unwrap();
+    entry::<IndexPages>().fault(run.machine()).unwrap().take(run).unwrap();
     sentence(run)
 }
 

@@ -6,7 +6,7 @@ use super::{Key, OneTree, PAGE_KEYS, Phase, State, Trip};
 use crate::btree_index::tree::{Page, PageId};
 use kernel::Frame;
 use lab_kit::measure::numbers::counted;
-use lab_kit::steps::SecondModel;
+use lab_kit::play::Driver;
 use lab_kit::view::Scene;
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, Tile, arrow, glide, label};

@@ -76,7 +76,7 @@ fn hands_do_as_they_like_and_every_law_holds() {
 fn runs_measure_what_the_closed_forms_say() {
     let params = [("page", 4), ("row", 60), ("pool", 64), ("rows", 16_000), ("batch", 20)];
     let value = |recipe: &Recipe, metric: &str| {
-        let formula = LAB.entry().formulas.iter().find(|formula| formula.metric == metric);
+        let formula = LAB.entry().measure.formulas.iter().find(|formula| formula.metric == metric);
         formula.expect("there is such a formula").of(recipe)
     };
     for split in ["middle", "edge"] {

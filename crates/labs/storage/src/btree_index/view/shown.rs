@@ -169,7 +169,7 @@ mod tests {
 
     #[test]
     fn the_path_leads_from_the_root_to_the_newest_key_through_pages_above_it() {
-        let params: Vec<i64> = IndexPages::PARAMS.iter().map(|param| param.default).collect();
+        let params: Vec<i64> = IndexPages::SPEC.params.iter().map(|param| param.default).collect();
         let model = IndexPages::build(&params, None).unwrap();
         let mut world = World::new(model, 7, Recipe::default().fault_rates);
         world.advance(Time::END, 200, None);

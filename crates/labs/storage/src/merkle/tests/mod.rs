@@ -22,7 +22,8 @@ fn formulas_have_the_known_values() {
         ("anywhere&missed=100", [1_696.0, 100.0]),
         ("big-leaves&keys=30000000", [31.0, 916.0]),
     ] {
-        let value = |nth: usize| lab.formulas[nth].of(&lab.begin(scene).unwrap()).unwrap().round();
+        let value =
+            |nth: usize| lab.measure.formulas[nth].of(&lab.begin(scene).unwrap()).unwrap().round();
         assert_eq!([value(0), value(1)], known, "{scene}");
     }
 }

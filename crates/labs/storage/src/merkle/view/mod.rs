@@ -41,7 +41,7 @@ pub(super) fn picture(frame: &Frame<'_, Merkle>, scene: &Scene, overwritten: &[E
     let renewed = renewed(lab, frame.state);
     let state = renewed.as_ref().unwrap_or(frame.state);
     let repair = Repair::of(lab, state, overwritten);
-    let latest = lab_kit::steps::facts(frame).find_map(super::play::change_of);
+    let latest = lab_kit::play::facts(frame).find_map(super::play::change_of);
     let has_flip = latest.is_some_and(|(key, is_flip)| is_flip && state.wanted.contains(&key));
     let drawn = match lab.params.keys {
         ..=WHOLE_MAX => whole::draw(lab, state, repair.as_ref(), canvas, &scene.callbacks.act),

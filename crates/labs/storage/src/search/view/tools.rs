@@ -41,7 +41,7 @@ fn Results() -> Html {
 
 /// A published result beside the end of its run.
 fn result(published: &Published) -> Option<Tag> {
-    let slug = FullTextSearch::CARD.slug;
+    let slug = FullTextSearch::SPEC.card.slug;
     let entry = crate::LABS.iter().find(|it| it.card.slug == slug)?.here()?;
     let mut run = entry.run(&published.scene()).ok()?;
     run.advance(Time::END, u64::MAX);

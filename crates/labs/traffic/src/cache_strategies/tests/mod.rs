@@ -8,7 +8,7 @@ use super::messages::Fact;
 use super::properties::*;
 use kernel::check::{Answer, Caps, Checker};
 use kernel::{Run, Time, UserAction, World, rng};
-use lab_kit::guide::Go::{Do, Fire, InjectedFault, Reaches, Rest, Said};
+use lab_kit::guide::Go::{Do, Fire, InjectFault, Reaches, Rest, Said};
 use lab_kit::guide::measure;
 use lab_kit::testing::{Driver, broken, times};
 
@@ -38,8 +38,8 @@ fn a_lease_or_a_ttl_ends_the_race_and_single_flight_does_not() {
 
 #[test]
 fn a_crash_loses_exactly_the_writes_since_the_flush() {
-    let run = LAB
-        .play("write-back", &[Said("database stores"), Said("v7 is acknowledged"), InjectedFault]);
+    let run =
+        LAB.play("write-back", &[Said("database stores"), Said("v7 is acknowledged"), InjectFault]);
     assert_eq!(
         (figure(&run, "lost"), LAB.state(&run).database[0], broken(&run)),
         (2, 5, vec![KEPT])
@@ -50,7 +50,7 @@ fn a_crash_loses_exactly_the_writes_since_the_flush() {
 fn a_read_after_a_lost_write_is_stale() {
     let run = LAB.play(
         "workload=manual&strategy=write-back",
-        &[Do("write tea"), InjectedFault, Do("read tea"), Rest],
+        &[Do("write tea"), InjectFault, Do("read tea"), Rest],
     );
     assert_eq!((figure(&run, "lost"), figure(&run, "stale")), (1, 1));
 }
@@ -58,7 +58,7 @@ fn a_read_after_a_lost_write_is_stale() {
 #[test]
 fn a_write_inside_a_crashed_cache_is_never_acknowledged() {
     let run =
-        LAB.play("workload=manual&strategy=write-through", &[Do("write tea"), InjectedFault, Rest]);
+        LAB.play("workload=manual&strategy=write-through", &[Do("write tea"), InjectFault, Rest]);
     assert_eq!((figure(&run, "answered"), broken(&run)), (0, vec![]));
 }
 

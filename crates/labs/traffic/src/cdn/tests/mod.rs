@@ -8,12 +8,11 @@ use std::collections::BTreeSet;
 
 use kernel::{FaultRates, Recipe, Run, Span, Time, UserAction, World};
 
-use super::Cdn;
 use super::fact::Fact;
 use super::messages::{Endpoint, Event, Reply};
 use super::metrics::HIT_RATIO;
 use super::stats::{Served, Stats};
-use super::words;
+use super::{Cdn, words};
 use lab_kit::guide::{Schedule, Stop};
 use lab_kit::testing::{Driver, broken};
 
@@ -122,7 +121,7 @@ fn a_crowd_that_is_not_collapsed_waits_for_the_origin() {
 fn whoever_loses_their_edge_asks_the_next() {
     let mut run = LAB.run(LAB.recipe("six-edges"));
     run.advance(Time::from_micros(500_000), 10_000);
-    let action = LAB.entry().injected_fault(run.machine()).expect("something is up");
+    let action = LAB.entry().fault_action(run.machine()).expect("something is up");
     run.take(UserAction::Say(action.into())).expect("it can be done");
     let before = notes(&run);
     run.advance(Time::from_micros(5_000_000), 100_000);

@@ -4,7 +4,7 @@ use crate::consumer_groups::ConsumerGroups;
 use crate::consumer_groups::assignment::Assignment;
 use crate::consumer_groups::names::GroupId::{Audit, Billing};
 use crate::consumer_groups::names::{CUSTOMERS, Key};
-use crate::consumer_groups::play::STEPS;
+use crate::consumer_groups::play::PLAY;
 use crate::consumer_groups::properties::{ENDS, KEPT, ORDERED};
 use kernel::{Run, Span, Tone};
 use lab_kit::guide::Go::{Do, Rest, Said};
@@ -154,7 +154,7 @@ fn a_new_group_can_read_a_moved_key_out_of_order_and_the_sentence_says_so() {
     let is_out_of_order = |seed: u8| {
         let scene = format!("publish&partitions=2&seed={seed}");
         let run = after(&scene, &["publish ann", "grow", "publish ann", "subscribe"]);
-        let outcome = (STEPS.outcome)(run.machine()).unwrap();
+        let outcome = (PLAY.outcome)(run.machine()).unwrap();
         let is_broken = broken(&run) == [ORDERED];
         let words =
             "audit processed ann #2 before ann #1, because they are in different partitions";
@@ -184,7 +184,7 @@ fn the_button_of_the_fault_names_all_that_it_does() {
         ("publish", &[BREAK], "Restart C2, publish, then crash C2"),
         ("publish&consumers=1", &["publish zoe"], "Add a consumer, publish, then crash C2"),
     ] {
-        let label = STEPS.fault_at(LAB.entry(), after(scene, presses).machine()).unwrap().label;
+        let label = LAB.entry().fault(after(scene, presses).machine()).unwrap().label;
         assert!(label.starts_with(start), "{label}");
     }
 }

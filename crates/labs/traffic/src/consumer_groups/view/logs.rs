@@ -31,7 +31,7 @@ pub(super) fn place(state: &State, layout: &Layout, partition: u8, offset: u32) 
 fn heading(frame: &Frame<'_>, layout: &Layout) -> Tag {
     let (area, partitions) = (layout.heading, frame.state.partitions());
     let side = layout.canvas.pick(30.0, 22.0);
-    let hash = lab_kit::steps::facts(frame).find_map(|fact| match fact {
+    let hash = lab_kit::play::facts(frame).find_map(|fact| match fact {
         Fact::Appended { message, .. } => {
             let (key, partition) = (&message.key, message.key.partition(partitions));
             Some(format!(

@@ -49,7 +49,7 @@ impl View for ConsumerGroups {
 
 /// The latest event. The picture itself shows the lag, and a skipped message matters more than the rebalance after it.
 fn headline(frame: &Frame<'_>, canvas: Canvas) -> Tag {
-    let mut facts = lab_kit::steps::facts(frame).filter(|fact| !matches!(fact, Fact::Lag { .. }));
+    let mut facts = lab_kit::play::facts(frame).filter(|fact| !matches!(fact, Fact::Lag { .. }));
     let cause =
         facts.clone().find(|fact| !matches!(fact, Fact::Expired { .. } | Fact::Rebalanced { .. }));
     let skipped = cause.filter(|fact| matches!(fact, Fact::Skipped { .. }));

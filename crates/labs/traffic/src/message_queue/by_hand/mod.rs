@@ -2,13 +2,13 @@
 //!
 //! Time stands still while a worker waits for the user. So a visibility timeout runs only after a crash.
 
-mod steps;
+mod play;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]
 mod view;
 
-pub(super) use steps::STEPS;
+pub(super) use play::PLAY;
 
 use super::messages::{Action, Event, Fact};
 use super::params::{MessageQueue, Order};
@@ -16,7 +16,7 @@ use super::payment::{Key, Message};
 use super::rules::Step;
 use super::state::{State, Worker};
 use kernel::{Cx, Model, Span};
-use lab_kit::steps::Extension;
+use lab_kit::play::Extension;
 use std::rc::Rc;
 
 const EXAMPLE: &str = "pizza";
@@ -95,8 +95,6 @@ impl ByHand {
 impl Extension for ByHand {
     type Lab = MessageQueue;
     type Action = Press;
-
-    const PARAMS: &'static [&'static str] = &["mistake", "timeout", "max-receives"];
 
     fn build(params: &[i64]) -> Result<MessageQueue, String> {
         let lab = MessageQueue::read(params);

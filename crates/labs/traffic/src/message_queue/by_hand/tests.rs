@@ -1,6 +1,6 @@
 //! The sentences about the user's payment.
 
-use super::STEPS;
+use super::PLAY;
 use crate::message_queue::MessageQueue;
 use crate::message_queue::properties::{KEPT, ONCE};
 use lab_kit::testing::{Driver, broken};
@@ -24,7 +24,7 @@ fn a_message_stays_in_the_queue_until_it_is_acknowledged() {
     ] {
         let all = ["publish:tea", "receive"].iter().chain(presses);
         let run = LAB.scripted(scene, &Vec::from_iter(all.map(|press| (*press, 60_000))));
-        let text = (STEPS.outcome)(run.machine()).unwrap().text;
+        let text = (PLAY.outcome)(run.machine()).unwrap().text;
         assert!(text.contains(words), "{text}");
         assert_eq!(broken(&run), laws);
     }

@@ -5,7 +5,7 @@ use crate::rate_limiter::RateLimiter;
 use crate::rate_limiter::messages::Fact;
 use crate::rate_limiter::properties::{COUNTER, FIXED, LEAKY, LOG, TOKENS};
 use kernel::{Run, Span, Time, World, rng};
-use lab_kit::guide::Go::{InjectedFault, Reaches, Said};
+use lab_kit::guide::Go::{InjectFault, Reaches, Said};
 use lab_kit::guide::Stop;
 use lab_kit::testing::{Driver, broken, times};
 
@@ -27,8 +27,7 @@ fn three_bursts_reach_the_bound_of_every_algorithm() {
 
 #[test]
 fn break_it_gets_twice_the_limit_through_the_fixed_window_only() {
-    let run =
-        LAB.play("by-hand", &[Said("new fixed window"), InjectedFault, Reaches("sent", 10.0)]);
+    let run = LAB.play("by-hand", &[Said("new fixed window"), InjectFault, Reaches("sent", 10.0)]);
     assert_eq!(peaks(&run), [5, 1, 10, 5, 5]);
 }
 

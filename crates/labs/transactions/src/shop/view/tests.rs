@@ -27,7 +27,7 @@ fn world_of<L: Lab>(turned: &[(&str, i64)]) -> World<L> {
         let turned = turned.iter().find(|(key, _)| *key == param.key);
         turned.map_or(param.default, |(_, value)| *value)
     };
-    let params: Vec<i64> = L::PARAMS.iter().map(value).collect();
+    let params: Vec<i64> = L::SPEC.params.iter().map(value).collect();
     let model = L::build(&params, None).expect("these parameters make a model");
     World::new(model, 7, Recipe::default().fault_rates)
 }

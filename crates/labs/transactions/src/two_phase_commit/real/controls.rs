@@ -4,7 +4,6 @@ use super::panel::PanelAction;
 use super::plan::Plan;
 use super::run::{Phase, Run};
 use crate::cluster::{Action, Node, Power, Protocol};
-use crate::two_phase_commit::TwoPhaseCommit;
 use kernel::Model;
 use web_sys::HtmlSelectElement;
 use widgets::tag;
@@ -218,6 +217,6 @@ fn presumed(at: u32) -> String {
 }
 
 fn mistake(at: u32) -> String {
-    let row = <TwoPhaseCommit as lab_kit::Lab>::CHOICES.iter().find(|(key, _)| *key == "mistake");
-    row.and_then(|(_, labels)| labels.get(at as usize)).copied().unwrap_or_default().to_owned()
+    let param = crate::two_phase_commit::rules::PARAMS.iter().find(|param| param.key == "mistake");
+    param.map(|param| param.in_words(at.into())).unwrap_or_default()
 }

@@ -138,8 +138,8 @@ seconds = 2
 
     #[test]
     fn no_formula_of_a_shipped_design_is_laid_beside_a_written_one() {
-        assert!(!LAB.formulas.is_empty());
-        for formula in LAB.formulas {
+        assert!(!LAB.measure.formulas.is_empty());
+        for formula in LAB.measure.formulas {
             assert!(formula.of(&recipe(OVERLOADED)).unwrap_err().contains("comes with the lab"));
         }
     }

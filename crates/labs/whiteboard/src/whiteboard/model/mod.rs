@@ -29,11 +29,13 @@ kernel::params! {
         /// The share of its rate that each flow sends.
         major load: u16 = 100, Log(10, 1_000), "Load", "%";
         /// When the design’s first fault strikes. The others move with it. At 0, the design decides.
-        minor fault_at: u16 = 0, Linear(0, 600), "Fault at", "s";
+        minor fault_at: u16 = 0, Linear(0, 600), "Fault at", "s", zero: "faults as in the design";
         /// With single requests you send each one, all use the same key, and you choose the faults.
-        minor traffic: Traffic = 1, Traffic::RANGE, "Traffic";
+        minor traffic: Traffic = 1, Traffic::RANGE, "Traffic",
+            labels: &["single requests", "all flows"];
         /// The design, unless the link has its own.
-        minor example: Example = 0, Example::RANGE, "Design";
+        hidden example: Example = 0, Example::RANGE, "Design",
+            labels: design_catalog::examples::WORDS;
     }
 }
 

@@ -97,7 +97,7 @@ mod tests {
             "users=1000&reads=0&limit=100000&retries=5&cure=breaker&timeout=100&mistake=write-back&hits=0",
             "users=1000000000&servers=200&cores=1&cdn=on&limit=1&caches=32&queues=2&workers=64&job=2000&retries=5",
         ];
-        for scene in Architecture::PRESETS.iter().map(|preset| preset.key).chain(extremes) {
+        for scene in Architecture::SPEC.presets.iter().map(|preset| preset.key).chain(extremes) {
             for spot in Spot::all().filter(|spot| *spot != Spot::Component(Component::Database)) {
                 let (slug, settings) = own_lab(&design(scene), spot);
                 let mut labs = labs_traffic::LABS.iter().filter_map(|lab| lab.here());

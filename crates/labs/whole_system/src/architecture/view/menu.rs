@@ -7,7 +7,6 @@ use crate::architecture::params::{Architecture, Design};
 use crate::architecture::state::{State, Status};
 use kernel::{Param, Range};
 use lab_kit::measure::numbers::{large, rounded};
-use lab_kit::{Lab, in_words};
 use web_sys::HtmlSelectElement;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -217,7 +216,7 @@ fn row(dial: &Dial<'_>, name: &'static str, act: &Callback<String>) -> Tag {
                 // Once a hand has chosen, a browser heeds `selected` on new options alone.
                 tag!(option, disabled: turn.is_none(), value: turn, selected: is_chosen)
                     .key(value * 2 + i64::from(is_chosen))
-                    .text(in_words(Architecture::CHOICES, dial.param, value))
+                    .text(dial.param.in_words(value))
             };
             let chosen = act.reform(|event: yew::Event| {
                 event.target_unchecked_into::<HtmlSelectElement>().value()

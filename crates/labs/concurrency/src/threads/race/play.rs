@@ -1,26 +1,47 @@
 //! The three steps of *Play*: run the job, crash a worker, and ask whether the interpreter lock protects a counter.
 
 use super::{COMPUTES, Job, Race, WAITS};
+use crate::threads::model::{Action, Threads};
+use crate::threads::state::State;
 use kernel::{Machine, Span, Tone};
 use lab_kit::measure::numbers::stopwatch;
-use lab_kit::steps::{Outcome, Script, Second, Steps, Switch, frame};
+use lab_kit::play::{AnyDriver, Outcome, Play, Script, Switch, frame};
 
-pub const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "job",
+    param: "sharing",
+    by_hand_params: &["cores", "work", "io", "start", "copy", "switch", "quantum"],
+    driver: Some(AnyDriver::of::<Race>()),
+    buttons: &["run"],
     switch: Some(Switch {
         param: "job",
         values: [(COMPUTES, "Computing"), (WAITS, "Waiting for I/O")],
     }),
-    second: Some(Second::of::<Race>()),
-    ..Steps::new(outcome, fault, "interpreter-lock")
+    outcome,
+    fault,
+    question: "interpreter-lock",
+    tested: crate::threads::story::TESTED,
+    ..Play::NONE
 };
 
 /// Threads count as faster than one thread from this speed-up on.
 const FASTER: f64 = 1.2;
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     script.act("crash")?;
     Some("Crash a worker during the job".to_owned())
+}
+
+fn plain_fault(lab: &Threads, state: &State) -> Option<Action> {
+    if lab.has_locks() && !state.are_locks_off {
+        return Some(Action::RemoveLocks);
+    }
+    let going = state.numbered().filter(|(_, thread)| thread.is_going());
+    going.last().map(|(id, _)| Action::Crash(id))
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

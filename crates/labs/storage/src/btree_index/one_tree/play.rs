@@ -2,23 +2,37 @@
 
 use super::words::{Action, Request};
 use super::{KEY_MAX, KEYS_MAX, Key, OneTree, PAGE_KEYS, Phase, State, Trip};
+use crate::btree_index::action::Which;
+use crate::btree_index::model::IndexPages;
 use kernel::{Machine, Tone};
 use lab_kit::measure::numbers::{counted, list};
-use lab_kit::steps::{Field, Outcome, Script, Second, Steps, facts, frame};
+use lab_kit::play::{AnyDriver, Field, Outcome, Play, Script, Typed, facts, frame};
 
-pub const STEPS: Steps = Steps {
+/// The pool that *Break it* leaves: hardly more than the way down to a row.
+const BROKEN_POOL: u32 = 6;
+
+pub const PLAY: Play = Play {
+    preset: "one-tree",
+    script: Some("four-keys"),
+    param: "pool",
+    by_hand_params: &["split", "pool", "fill"],
+    driver: Some(AnyDriver::of::<OneTree>()),
+    buttons: &["next|insert:100", "random|look-up:recent"],
     fields: &[Field {
         label: "Your key",
         example: "42",
+        typed: Typed::Numbers,
         buttons: &[
             ("Insert", |key| action("put:", key, "")),
             ("Find", |key| action("find:", key, "")),
             ("Scan", |keys| action("scan:", keys, ", or a range such as 20-60")),
         ],
     }],
-    second: Some(Second::of::<OneTree>()),
-    script: Some("four-keys"),
-    ..Steps::new(outcome, fault, "evict")
+    outcome,
+    fault,
+    question: "evict",
+    tested: crate::btree_index::story::TESTED,
+    ..Play::NONE
 };
 
 fn action(verb: &str, value: &str, more: &str) -> Result<String, String> {
@@ -26,12 +40,15 @@ fn action(verb: &str, value: &str, more: &str) -> Result<String, String> {
     action.ok_or_else(|| format!("Type a whole number from 0 to {KEY_MAX}{more}."))
 }
 
-fn state(script: &Script) -> Option<&State> {
+fn state<'a>(script: &'a Script) -> Option<&'a State> {
     script.frame::<OneTree>().map(|frame| frame.state)
 }
 
 /// Memory keeps one path and two more pages. Then a key comes whose leaf is on disk.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     let play = |script: &mut Script, action: Action| {
         script.act(&action.text())?;
         script.settle()
@@ -62,6 +79,16 @@ fn fault(script: &mut Script) -> Option<String> {
         }
         false => request.words() + ", whose leaf is on disk",
     })
+}
+
+fn plain_fault(
+    _: &IndexPages,
+    state: &crate::btree_index::model::State,
+) -> Option<crate::btree_index::action::Action> {
+    if state.tables[0].pool.room() > BROKEN_POOL {
+        return Some(crate::btree_index::action::Action::Pool(BROKEN_POOL));
+    }
+    (state.rows() > 0).then_some(crate::btree_index::action::Action::LookUp(Which::Any))
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

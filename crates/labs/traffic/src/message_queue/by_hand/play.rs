@@ -1,18 +1,33 @@
 //! The three steps of *Play*: publish a payment, crash its worker, and ask whether a crash can lose one.
 
 use super::{ByHand, EXAMPLE, Press, TEXT_MAX, at_work, fits};
-use crate::message_queue::messages::{Fact, Short};
+use crate::message_queue::messages::{Action, Fact, Short};
 use crate::message_queue::params::{MessageQueue, Mistake};
 use crate::message_queue::payment::Message;
-use crate::message_queue::state::State;
+use crate::message_queue::state::{State, Worker};
 use kernel::{Machine, Tone};
-use lab_kit::steps::{Extended, Extension, Field, Outcome, Script, Second, Steps, extended};
+use lab_kit::play::{
+    AnyDriver, Extended, Extension, Field, Outcome, Play, Script, Typed, extended,
+};
 
-pub const STEPS: Steps = Steps {
-    fields: &[Field { label: "Payment for", example: EXAMPLE, buttons: &[("Publish", publish)] }],
-    second: Some(Second::of::<Extended<ByHand>>()),
+pub const PLAY: Play = Play {
+    preset: "publish",
     script: Some("crash"),
-    ..Steps::new(outcome, fault, "lost")
+    param: "timeout",
+    by_hand_params: &["mistake", "timeout", "max-receives"],
+    driver: Some(AnyDriver::of::<Extended<ByHand>>()),
+    buttons: &["receive|send ", "acknowledge"],
+    fields: &[Field {
+        label: "Payment for",
+        example: EXAMPLE,
+        typed: Typed::Text,
+        buttons: &[("Publish", publish)],
+    }],
+    outcome,
+    fault,
+    question: "lost",
+    tested: crate::message_queue::story::TESTED,
+    ..Play::NONE
 };
 
 fn publish(text: &str) -> Result<String, String> {
@@ -23,6 +38,9 @@ fn publish(text: &str) -> Result<String, String> {
 
 /// Takes a message as far as a worker, and crashes that worker.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let (frame, hand) = extended::<ByHand>(script.machine())?;
     let done = if at_work(frame.state).is_some() { 2 } else { frame.state.queue.length().min(1) };
@@ -30,6 +48,13 @@ fn fault(script: &mut Script) -> Option<String> {
     let presses = [Press::Publish(text), Press::Receive, Press::Crash { has_charged: false }];
     presses[done..].iter().try_for_each(|press| script.act(&ByHand::write(press)))?;
     Some(ByHand::name(&presses[2]))
+}
+
+fn plain_fault(_: &MessageQueue, state: &State) -> Option<Action> {
+    let first = |is_it: fn(&Worker) -> bool| state.workers.iter().position(is_it);
+    let at = first(|it| matches!(it, Worker::Working { .. }))
+        .or_else(|| first(|it| *it != Worker::Down))?;
+    Some(Action::Crash { worker: at as u8 + 1 })
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

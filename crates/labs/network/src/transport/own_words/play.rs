@@ -1,16 +1,32 @@
 //! The three steps of *Play*: send some words, lose one, and ask whether losses can stop TCP.
 
 use super::{EXAMPLE, OwnWords, Send, TEXT_MAX, WORDS_MAX, count, fits, word};
+use crate::transport::messages::Action;
+use crate::transport::params::Transport;
 use crate::transport::properties::State;
 use kernel::{Machine, Tone};
 use lab_kit::measure::numbers::{seconds, things};
-use lab_kit::steps::{Extended, Extension, Field, Outcome, Script, Second, Steps, extended};
+use lab_kit::play::{
+    AnyDriver, Extended, Extension, Field, Outcome, Play, Script, Typed, extended,
+};
 
-pub const STEPS: Steps = Steps {
-    fields: &[Field { label: "Your words", example: EXAMPLE, buttons: &[("Send", send)] }],
-    second: Some(Second::of::<Extended<OwnWords>>()),
+pub const PLAY: Play = Play {
+    preset: "send",
     script: Some("hole"),
-    ..Steps::new(outcome, fault, "loss")
+    param: "loss",
+    by_hand_params: &["loss", "mistake", "window", "round-trip", "overtaking"],
+    driver: Some(AnyDriver::of::<Extended<OwnWords>>()),
+    fields: &[Field {
+        label: "Your words",
+        example: EXAMPLE,
+        typed: Typed::Text,
+        buttons: &[("Send", send)],
+    }],
+    outcome,
+    fault,
+    question: "loss",
+    tested: crate::transport::story::TESTED,
+    ..Play::NONE
 };
 
 fn send(text: &str) -> Result<String, String> {
@@ -21,11 +37,19 @@ fn send(text: &str) -> Result<String, String> {
 
 /// Sends the latest words again, and loses the second. So the later ones arrive behind a hole.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject(plain_fault);
+    }
     script.settle()?;
     let own = extended::<OwnWords>(script.machine())?.1;
     let loss = own.losing(if count(own.text()) > 2 { 2 } else { 1 });
     script.act(&OwnWords::write(&loss))?;
     Some(OwnWords::name(&loss))
+}
+
+fn plain_fault(lab: &Transport, state: &State) -> Option<Action> {
+    let State::Transfer(transfer) = state else { return None };
+    Some(lab.next_loss(transfer))
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

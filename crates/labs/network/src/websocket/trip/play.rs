@@ -1,18 +1,28 @@
 //! The three steps of *Play*: send a message, cut its connections, and ask whether a disconnect can lose one.
 
 use super::{EXAMPLE, Send, TEXT_MAX, Trip, Trips, duration, fits, latest_text};
+use crate::websocket::model::{Action, WebSocket};
 use crate::websocket::transport::Transport;
 use kernel::{Machine, Model, Tone};
-use lab_kit::steps::{Field, Outcome, Script, Second, Steps, frame};
+use lab_kit::play::{AnyDriver, Field, Outcome, Play, Script, Typed, frame};
 
-pub const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "send",
+    param: "poll-every",
+    by_hand_params: &["cursor", "poll-every", "latency", "retry", "keep-alive"],
+    driver: Some(AnyDriver::of::<Trips>()),
+    buttons: &["news", "word"],
     fields: &[Field {
         label: "Your message",
         example: EXAMPLE,
+        typed: Typed::Text,
         buttons: &[("Send from the server", send)],
     }],
-    second: Some(Second::of::<Trips>()),
-    ..Steps::new(outcome, fault, "disconnect")
+    outcome,
+    fault,
+    question: "disconnect",
+    tested: crate::websocket::story::TESTED,
+    ..Play::NONE
 };
 
 fn send(text: &str) -> Result<String, String> {
@@ -22,6 +32,9 @@ fn send(text: &str) -> Result<String, String> {
 }
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<WebSocket>(|_, _| Some(Action::Cut));
+    }
     script.settle()?;
     let frame = script.frame::<Trips>()?;
     let action =

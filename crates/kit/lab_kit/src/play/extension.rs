@@ -1,14 +1,14 @@
-//! The usual second model: the lab's own, with further actions and with notes on the user's requests.
+//! The usual driver: the lab's own, with further actions and with notes on the user's requests.
 //!
 //! Events, facts, properties and diagrams are the lab's, so its picture can be drawn from the same frame.
 
-use super::{SecondModel, frame};
+use super::{Driver, frame};
 use crate::Lab;
 use kernel::chart::{NodeStatus, Place, Sign};
 use kernel::event_queue::Lane;
 use kernel::law::{Bag, Change, Holds, Test};
 use kernel::outline::Row;
-use kernel::{Class, Cx, Frame, Law, Machine, Model, Said, Search, Span, nested};
+use kernel::{Class, Cx, Figure, Frame, Law, Machine, Model, Said, Search, Span, nested};
 use std::fmt::Debug;
 use std::hash::Hash;
 
@@ -23,9 +23,6 @@ pub trait Extension: Clone + Default + Eq + Hash + Debug + 'static {
     type Lab: Lab;
     /// The added actions.
     type Action: Clone + Ord + Hash + Debug;
-
-    /// See [`SecondModel::PARAMS`].
-    const PARAMS: &'static [&'static str];
 
     /// The lab's model for these values of its parameters.
     ///
@@ -73,6 +70,11 @@ pub trait Extension: Clone + Default + Eq + Hash + Debug + 'static {
 
     /// Takes note of a fact. The state is that after the step.
     fn observe(&mut self, _model: &Self::Lab, _state: &State<Self>, _fact: &Fact<Self>) {}
+
+    /// See [`Model::reword`].
+    fn reword(&self, _state: &State<Self>, text: String) -> String {
+        text
+    }
 
     /// What the button of an added action says.
     fn name(action: &Self::Action) -> String;
@@ -261,8 +263,16 @@ impl<X: Extension> Model for Extended<X> {
         self.0.say(fact)
     }
 
+    fn reword(&self, (state, added): &Self::State, text: String) -> String {
+        added.reword(state, text)
+    }
+
     fn name_event(&self, event: &Event<X>) -> String {
         self.0.name_event(event)
+    }
+
+    fn figures(&self, state: &Self::State) -> Vec<Figure> {
+        self.0.figures(&state.0)
     }
 
     fn nodes(&self, state: &Self::State) -> Vec<String> {
@@ -290,8 +300,7 @@ impl<X: Extension> Model for Extended<X> {
     }
 }
 
-impl<X: Extension> SecondModel for Extended<X> {
-    const PARAMS: &'static [&'static str] = X::PARAMS;
+impl<X: Extension> Driver for Extended<X> {
     const BY_CLOCK: bool = false;
 
     fn build(params: &[i64]) -> Result<Self, String> {
@@ -300,6 +309,14 @@ impl<X: Extension> SecondModel for Extended<X> {
 
     fn summary(&self, (state, added): &Self::State) -> String {
         added.summary(&self.0, state)
+    }
+
+    fn concerns(&self, law: &str) -> bool {
+        self.0.concerns(law)
+    }
+
+    fn warning(&self, (state, _): &Self::State, law: &str) -> Option<String> {
+        self.0.warning(state, law)
     }
 
     #[cfg(feature = "view")]

@@ -1,19 +1,35 @@
 //! The three steps of *Play*: log in, let Mallory steal the code, and ask whether she can use it.
 
 use super::{EXAMPLE, Latest, NAME_MAX, Page, Press, Visit, fits};
+use crate::oauth::messages::Action;
 use crate::oauth::params::{Client, Login};
 use crate::oauth::policy::Refusal;
 use crate::oauth::scopes::{Scope, Status};
 use crate::oauth::state::State;
 use kernel::{Machine, Tone};
-use lab_kit::steps::{Extended, Extension, Field, Outcome, Script, Second, Steps, extended};
+use lab_kit::play::{
+    AnyDriver, Extended, Extension, Field, Outcome, Play, Script, Typed, extended,
+};
 
-pub const STEPS: Steps = Steps {
-    fields: &[Field { label: "Your name", example: EXAMPLE, buttons: &[("Log in", log_in)] }],
-    second: Some(Second::of::<Extended<Visit>>()),
+pub const PLAY: Play = Play {
+    preset: "log-in",
     script: Some("code-flow"),
+    param: "pkce",
+    by_hand_params: &["pkce", "client"],
+    driver: Some(AnyDriver::of::<Extended<Visit>>()),
+    buttons: &["allow|exchange|read-contacts", "deny|read-mail"],
+    fields: &[Field {
+        label: "Your name",
+        example: EXAMPLE,
+        typed: Typed::Text,
+        buttons: &[("Log in", log_in)],
+    }],
+    outcome,
     is_used: Some(is_logged_in),
-    ..Steps::new(outcome, fault, "stolen-code")
+    fault,
+    question: "stolen-code",
+    tested: crate::oauth::story::TESTED,
+    ..Play::NONE
 };
 
 fn log_in(name: &str) -> Result<String, String> {
@@ -30,6 +46,9 @@ fn is_logged_in(machine: &dyn Machine) -> bool {
 
 /// Takes a login as far as its code, and steals that.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<Login>(|_, _| Some(Action::Ambush));
+    }
     script.settle()?;
     let Visit { name, page, .. } = extended::<Visit>(script.machine())?.1.clone();
     let presses = [Press::LogIn(name), Press::Allow, Press::Steal];

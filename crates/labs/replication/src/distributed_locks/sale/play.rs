@@ -1,18 +1,24 @@
 //! The three steps of *Play*: buy a seat, pause its buyer, and ask whether a seat can be sold twice.
 
 use super::{A, B, End, Order, Plot, SEATS, Sale, read_seat};
-use crate::distributed_locks::messages::Who;
+use crate::distributed_locks::messages::{Action, Who};
 use crate::distributed_locks::model::State;
 use crate::distributed_locks::rules::{Guard, Lock, OneSeat};
 use kernel::{Machine, Tone};
-use lab_kit::steps::{
-    Extended, Extension, Field, Outcome, Script, Second, Steps, Switch, extended,
+use lab_kit::play::{
+    AnyDriver, Extended, Extension, Field, Outcome, Play, Script, Switch, Typed, extended,
 };
 
-pub const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "buy",
+    script: Some("checked"),
+    param: "guard",
+    by_hand_params: &["guard", "lock", "lifetime", "pause", "payment"],
+    driver: Some(AnyDriver::of::<Extended<Sale>>()),
     fields: &[Field {
         label: "Seat",
         example: "7",
+        typed: Typed::Number,
         buttons: &[
             ("A buys", |seat| order(Plot::Alone(A), seat)),
             ("B buys", |seat| order(Plot::Alone(B), seat)),
@@ -23,9 +29,11 @@ pub const STEPS: Steps = Steps {
         param: "guard",
         values: [(Guard::Nothing as i64, "Only the lock"), (Guard::Reads as i64, "Fencing tokens")],
     }),
-    second: Some(Second::of::<Extended<Sale>>()),
-    script: Some("checked"),
-    ..Steps::new(outcome, fault, "pause")
+    outcome,
+    fault,
+    question: "pause",
+    tested: crate::distributed_locks::story::TESTED,
+    ..Play::NONE
 };
 
 fn order(plot: Plot, seat: &str) -> Result<String, String> {
@@ -34,6 +42,11 @@ fn order(plot: Plot, seat: &str) -> Result<String, String> {
 }
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<OneSeat>(|_, state| {
+            (state.sold(1) < state.seats.len()).then_some(Action::Stall)
+        });
+    }
     script.settle()?;
     let (frame, sale) = extended::<Sale>(script.machine())?;
     let order = Order { plot: Plot::Pause, seat: sale.free_seat(frame.state)? };

@@ -4,20 +4,31 @@ use super::{Change, Joining, znode};
 use crate::zookeeper::messages::Action;
 use crate::zookeeper::model::{Coordination, State};
 use kernel::{Machine, Tone};
-use lab_kit::steps::{Extended, Outcome, Script, Second, Steps, Switch, extended};
+use lab_kit::play::{AnyDriver, Extended, Outcome, Play, Script, Switch, extended};
 
-pub const STEPS: Steps = Steps {
+pub const PLAY: Play = Play {
+    preset: "join",
+    script: Some("line"),
+    param: "watch",
+    by_hand_params: &["watch", "timeout", "ephemeral", "pause"],
+    driver: Some(AnyDriver::of::<Extended<Joining>>()),
+    buttons: &["join"],
     switch: Some(Switch {
         param: "ephemeral",
         values: [(1, "Ephemeral znodes"), (0, "Persistent znodes")],
     }),
-    second: Some(Second::of::<Extended<Joining>>()),
-    script: Some("line"),
-    ..Steps::new(outcome, fault, "no-controller")
+    outcome,
+    fault,
+    question: "no-controller",
+    tested: crate::zookeeper::story::TESTED,
+    ..Play::NONE
 };
 
 /// A handover needs a controller and a broker behind it, so the fault adds what is missing.
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<Coordination>(|_, _| Some(Action::Stall));
+    }
     let mut added = 0;
     loop {
         script.settle()?;

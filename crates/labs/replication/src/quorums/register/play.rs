@@ -4,14 +4,26 @@ use super::words::names;
 use super::{End, Order, Register, Request, Session, VALUE_MAX};
 use crate::quorums::model::ReplicatedStore;
 use kernel::{Machine, Model, Tone};
-use lab_kit::steps::{Field, Outcome, Script, Second, Steps, frame};
+use lab_kit::play::{AnyDriver, Field, Outcome, Play, Script, Typed, frame};
 
-pub const STEPS: Steps = Steps {
-    fields: &[Field { label: "Value of x", example: "5", buttons: &[("Put x", put)] }],
-
-    second: Some(Second::of::<Register>()),
+pub const PLAY: Play = Play {
+    preset: "put-get",
     script: Some("quorums"),
-    ..Steps::new(outcome, fault, "stale")
+    param: "r",
+    by_hand_params: &["r", "w", "n", "repair"],
+    driver: Some(AnyDriver::of::<Register>()),
+    buttons: &["get"],
+    fields: &[Field {
+        label: "Value of x",
+        example: "5",
+        typed: Typed::Number,
+        buttons: &[("Put x", put)],
+    }],
+    outcome,
+    fault,
+    question: "stale",
+    tested: crate::quorums::story::TESTED,
+    ..Play::NONE
 };
 
 fn put(text: &str) -> Result<String, String> {
@@ -22,6 +34,9 @@ fn put(text: &str) -> Result<String, String> {
 }
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<ReplicatedStore>(|lab, state| lab.split(state));
+    }
     script.settle()?;
     let frame = script.frame::<Register>()?;
     let (register, session) = (frame.model, frame.state);

@@ -8,9 +8,11 @@ use kernel::{Frame, Machine, Model, RecordedInput, Run, Time, UserAction};
 type Move = Option<UserAction>;
 
 /// A copy of a run, and the moves that were made on it. A method returns `None` where its move is not possible.
-pub struct Script {
-    entry: &'static Entry,
+pub struct Script<'a> {
+    entry: &'a Entry,
     machine: Box<dyn Machine>,
+    plays_by_itself: bool,
+    typed: Option<&'a str>,
     moves: Vec<Move>,
 }
 
@@ -22,13 +24,67 @@ pub struct Fault {
     moves: Vec<Move>,
 }
 
-impl Script {
-    pub(super) fn new(entry: &'static Entry, machine: &dyn Machine) -> Script {
-        Script { entry, machine: machine.fork(), moves: Vec::new() }
+impl Entry {
+    /// The fault of *Break it*, as it would be played from here in a run that waits for the user.
+    pub fn fault(&self, machine: &dyn Machine) -> Option<Fault> {
+        self.fault_with(machine, None)
     }
 
-    pub(super) fn into_fault(self, label: String) -> Fault {
-        Fault { label, moves: self.moves }
+    /// The same where the user has typed a text into the first field, and has not sent it yet.
+    pub fn fault_with(&self, machine: &dyn Machine, typed: Option<&str>) -> Option<Fault> {
+        let field = self.play.fields.first();
+        let is_valid = |text: &&str| field.is_some_and(|field| field.buttons[0].1(text).is_ok());
+        self.plan_fault(machine, false, typed.filter(is_valid))
+    }
+
+    /// The same in a run that has its own requests. There it is one action, in text form.
+    pub fn fault_action(&self, machine: &dyn Machine) -> Option<String> {
+        let action = self.plan_fault(machine, true, None)?.moves.pop()??;
+        match action {
+            UserAction::Act(nth) => Some(machine.offers().actions.swap_remove(nth as usize).text),
+            UserAction::Say(text) => Some(text.into()),
+            _ => None,
+        }
+    }
+
+    fn plan_fault(
+        &self,
+        machine: &dyn Machine,
+        plays_by_itself: bool,
+        typed: Option<&str>,
+    ) -> Option<Fault> {
+        let mut script = Script {
+            entry: self,
+            machine: machine.fork(),
+            plays_by_itself,
+            typed,
+            moves: Vec::new(),
+        };
+        let label = (self.play.fault)(&mut script)?;
+        Some(Fault { label, moves: script.moves })
+    }
+}
+
+impl Script<'_> {
+    /// Whether the run has its own requests. The fault is then one action, without a request that meets it.
+    pub fn plays_by_itself(&self) -> bool {
+        self.plays_by_itself
+    }
+
+    /// The text of the first field, if its first button takes it and the user has not sent it yet.
+    pub fn typed(&self) -> Option<&str> {
+        self.typed
+    }
+
+    /// Does the action that the state calls for, and returns its name.
+    pub fn inject<M: Model>(
+        &mut self,
+        choose: impl FnOnce(&M, &M::State) -> Option<M::Action>,
+    ) -> Option<String> {
+        let Frame { model, state, .. } = self.frame::<M>()?;
+        let action = choose(model, state)?;
+        let (text, name) = (model.write_action(&action), model.name_action(&action));
+        self.act(&text).map(|()| name)
     }
 
     /// The copy as it stands.
@@ -76,16 +132,15 @@ impl Script {
         self.play_on(&|machine| frame(machine).is_some_and(|it| is_there(&it)))
     }
 
-    /// Plays on until the system waits for the user.
+    /// Plays on until the system waits for the user. One that plays by itself stays where it is.
     pub fn settle(&mut self) -> Option<()> {
-        let entry = self.entry;
-        self.play_on(&|machine| entry.waits_for_user(machine))
+        let Script { entry, plays_by_itself, .. } = *self;
+        self.play_on(&|machine| plays_by_itself || entry.waits_for_user(machine))
     }
 
     /// Makes some moves, and takes them all back if one is not possible.
     pub fn attempt(&mut self, moves: impl FnOnce(&mut Script) -> Option<()>) -> Option<()> {
-        let mut copy =
-            Script { moves: self.moves.clone(), ..Script::new(self.entry, &*self.machine) };
+        let mut copy = Script { moves: self.moves.clone(), machine: self.machine.fork(), ..*self };
         moves(&mut copy)?;
         *self = copy;
         Some(())
@@ -105,6 +160,11 @@ impl Script {
 }
 
 impl Fault {
+    /// Its user actions, each with the number of its step, where it begins after step `from`.
+    pub(super) fn actions(&self, from: u64) -> impl Iterator<Item = (u64, &UserAction)> {
+        (from + 1..).zip(&self.moves).filter_map(|(step, action)| Some((step, action.as_ref()?)))
+    }
+
     /// Plays it in the run from which it was planned.
     ///
     /// # Errors

@@ -1,0 +1,222 @@
+//! The tab *Play* and its three steps: use it, break it, prove it.
+//!
+//! A lab declares one [`Play`]. The steps apply to runs that wait for the user. Both the fault and the sentence are
+//! functions of the run alone, so a link shows its reader what its author saw.
+
+mod buttons;
+mod by_hand;
+pub mod driver;
+mod extension;
+mod fault;
+mod field;
+pub mod history;
+mod outcome;
+mod tested;
+
+pub(crate) use buttons::menu;
+pub use by_hand::ByHand;
+pub use driver::{AnyDriver, Driver};
+pub use extension::{Extended, Extension, extended};
+pub use fault::{Fault, Script};
+pub use field::{Field, ToAction, Typed};
+pub use outcome::Outcome;
+pub use tested::{Evidence, Tested};
+
+use crate::guide::Directions;
+use crate::{Entry, Preset};
+use kernel::{Frame, Machine, Model, Recipe, Run, Time, World};
+
+/// An outcome comes within so many steps.
+const STEPS_MAX: u64 = 400;
+/// The way to an outcome is shown within so many milliseconds.
+const SHOWN_MS: f64 = 3_600.0;
+
+/// A lab's declaration for the tab *Play*.
+#[derive(Clone, Copy, Debug)]
+pub struct Play {
+    /// The key of the preset that the tab opens on: a correct system that waits for the user.
+    pub preset: &'static str,
+    /// The key of the preset that plays by itself, which “Let it run” starts.
+    pub script: Option<&'static str>,
+    /// The key of the main parameter.
+    pub param: &'static str,
+    /// Where the lab's last parameter chooses a run by hand: the keys of the parameters that such a run follows, the
+    /// main one first. It has no workload, so *Check* and *Many runs* take its parameters without that last one.
+    pub by_hand_params: &'static [&'static str],
+    /// The model of such a run, where it is not the lab's own.
+    pub driver: Option<AnyDriver>,
+    /// The key of the parameter that the page sets to today's time when *Play* opens, in seconds since 1970.
+    pub today: &'static str,
+
+    /// The buttons of the first step, each as the text of its action. A text that ends with a space or a colon is the
+    /// beginning of one. Of `a|b`, the button does the first that is on offer. All other actions are folded away.
+    pub buttons: &'static [&'static str],
+    /// The fields of the first step, for the user's own values.
+    pub fields: &'static [Field],
+    /// Whether they stand before the buttons.
+    pub fields_first: bool,
+    /// The switch of the first step.
+    pub switch: Option<Switch>,
+    /// The lab in which this system is used.
+    pub onward: Option<LabLink>,
+    /// What has become of the user's latest request. `None` before the first.
+    pub outcome: fn(&dyn Machine) -> Option<Outcome>,
+    /// Why an action, given in text form, is not possible. The sentence names the limit, and how to go on.
+    pub refusal: fn(&dyn Machine, &str) -> Option<String>,
+    /// Whether a machine waits for the user although events are due, because those are only heartbeats and clocks.
+    pub is_idle: Option<fn(&dyn Machine) -> bool>,
+    /// Whether the first step is done, where its request takes several presses.
+    pub is_used: Option<fn(&dyn Machine) -> bool>,
+
+    /// Plays the fault of *Break it*, and returns the label of its button. `None` where it is not possible.
+    pub fault: fn(&mut Script) -> Option<String>,
+    /// The actions that repair a fault or end a shortage, in the form of one of [`Play::buttons`]. The first that is on
+    /// offer has a button beside the sentence.
+    pub repair: &'static str,
+
+    /// The key of the question of *Check* that the third step asks. A lab with an editor has none, and no steps.
+    pub question: &'static str,
+    /// For a lab without *Check*: the lab that has that question, and the question's text.
+    pub checked_in: Option<LabLink>,
+    /// What puts each law to the test. Any other law counts as tested from the first step on.
+    pub tested: &'static [Tested],
+}
+
+/// A choice between two values of a parameter.
+#[derive(Clone, Copy, Debug)]
+pub struct Switch {
+    /// The parameter's key.
+    pub param: &'static str,
+    /// Each value with its label.
+    pub values: [(i64, &'static str); 2],
+}
+
+/// A link to another lab.
+#[derive(Clone, Copy, Debug)]
+pub struct LabLink {
+    /// That lab's slug.
+    pub slug: &'static str,
+    /// The words that lead there.
+    pub text: &'static str,
+}
+
+impl Play {
+    /// The defaults.
+    pub const NONE: Play = Play {
+        preset: "",
+        script: None,
+        param: "",
+        by_hand_params: &[],
+        driver: None,
+        today: "",
+        buttons: &[],
+        fields: &[],
+        fields_first: true,
+        switch: None,
+        onward: None,
+        outcome: |_| None,
+        refusal: |_, _| None,
+        is_idle: None,
+        is_used: None,
+        fault: |_| None,
+        repair: "",
+        question: "",
+        checked_in: None,
+        tested: &[],
+    };
+
+    /// The index of the third step's question among those of *Check*.
+    pub fn question_in(&self, entry: &Entry) -> Option<usize> {
+        entry.questions.check.iter().position(|question| question.key == self.question)
+    }
+
+    /// The index of the preset that plays by itself.
+    pub fn script_in(&self, entry: &Entry) -> Option<usize> {
+        entry.presets.iter().position(|preset| Some(preset.key) == self.script)
+    }
+
+    /// Plays on until the system waits for the user. One that never does is played to its first final outcome.
+    pub fn finish(&self, entry: &Entry, run: &mut Run) {
+        run.advance(Time::END, self.steps_to_outcome(entry, run.machine()));
+    }
+
+    fn steps_to_outcome(&self, entry: &Entry, machine: &dyn Machine) -> u64 {
+        let (mut scout, mut first_final) = (machine.fork(), None);
+        for steps in 0..STEPS_MAX {
+            if entry.waits_for_user(&*scout) {
+                return steps;
+            }
+            if first_final.is_none() && (self.outcome)(&*scout).is_some_and(|it| it.is_final) {
+                first_final = Some(steps);
+            }
+            scout.advance(Time::END, 1, None);
+        }
+        first_final.unwrap_or(STEPS_MAX)
+    }
+
+    /// How the way from a step and its instant to the playhead is shown.
+    pub fn directions(&self, first: kernel::Playhead, run: &Run) -> Directions {
+        let mut directions = Directions::even_from(first.step);
+        directions.beats_ms_max = SHOWN_MS;
+        let virtual_ms = run.playhead().at.since(first.at).as_secs_f64() * 1e3;
+        if self.driver.is_some_and(|it| (it.goes_by_clock)(run.machine())) && virtual_ms > 0.0 {
+            directions.speeds.push((first.step, Some(virtual_ms / SHOWN_MS)));
+        }
+        directions
+    }
+}
+
+impl Entry {
+    /// The lab's [`Play`], if it has the three steps.
+    pub fn steps(&self) -> Option<&Play> {
+        Some(&self.play).filter(|play| !play.question.is_empty())
+    }
+
+    /// The index of the preset that *Play* opens on.
+    pub fn play_preset(&self) -> usize {
+        self.presets.iter().position(|preset| preset.key == self.play.preset).unwrap_or(0)
+    }
+
+    /// The index of the main parameter.
+    pub fn main_param(&self) -> Option<usize> {
+        self.listed_params.iter().position(|param| param.key == self.play.param)
+    }
+
+    /// Whether nothing happens to a machine until a user acts, in a lab with the three steps.
+    pub fn waits_for_user(&self, machine: &dyn Machine) -> bool {
+        let is_idle = || self.play.is_idle.is_some_and(|is_idle| is_idle(machine));
+        self.steps().is_some()
+            && (machine.next_due().is_none() || (self.is_over)(machine) || is_idle())
+    }
+
+    /// Whether these values of the parameters choose a run by hand: see [`Play::by_hand_params`].
+    pub fn is_by_hand(&self, params: &[i64]) -> bool {
+        !self.play.by_hand_params.is_empty() && params.last().is_some_and(|value| *value != 0)
+    }
+
+    /// Turns the recipe of such a run into that of the same system under its own workload.
+    pub fn leave_by_hand(&self, recipe: &mut Recipe) {
+        if self.is_by_hand(&recipe.params) {
+            recipe.params.pop();
+            recipe.params.push(0);
+            recipe.inputs.clear();
+        }
+    }
+
+    /// The presets that are searched and measured as they are.
+    pub fn searched_presets(&self) -> impl Iterator<Item = &'static Preset> + use<'_> {
+        self.presets.iter().filter(|preset| !self.is_by_hand(&self.recipe(preset).params))
+    }
+}
+
+/// A machine of a model, after its latest step.
+pub fn frame<M: Model>(machine: &dyn Machine) -> Option<Frame<'_, M>> {
+    World::frame(machine, machine.now())
+}
+
+/// The facts that a frame still has, the newest first.
+pub fn facts<'a, M: Model>(
+    frame: &Frame<'a, M>,
+) -> impl Iterator<Item = &'a M::Fact> + Clone + use<'a, M> {
+    frame.recent.iter().rev().map(|told| &told.fact)
+}

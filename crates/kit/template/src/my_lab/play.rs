@@ -1,0 +1,66 @@
+//! The three steps of *Play*: pay, lose an acknowledgement, and ask whether that can charge a payment twice.
+
+use super::model::{Action, DONE, Event, Fact, MyLab, ONCE};
+use kernel::{Machine, Tone, UserAction};
+use lab_kit::play::{Evidence, Outcome, Play, Script, Switch, Tested, facts, frame};
+
+pub const PLAY: Play = Play {
+    preset: "by-hand",
+    script: Some("careful"),
+    param: "deduplicate",
+    by_hand_params: &["deduplicate", "payments", "timeout"],
+    buttons: &["pay"],
+    switch: Some(Switch { param: "deduplicate", values: [(1, "With ids"), (0, "Without ids")] }),
+    outcome,
+    refusal,
+    fault,
+    question: "lost",
+    tested: &[Tested { law: ONCE, by: &[Evidence::Seen(DONE)] }],
+    ..Play::NONE
+};
+
+fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<MyLab>(|_, _| Some(Action::Resend));
+    }
+    let is_ack = |event: &Event| matches!(event, Event::Ack { .. });
+    script.settle()?;
+    script.act(&Action::Pay.text())?;
+    script.until::<MyLab>(|frame| frame.event_queue.iter().any(|next| is_ack(&next.event)))?;
+    script.handle::<MyLab>(is_ack, UserAction::Drop)?;
+    Some("Pay, and lose the acknowledgement".to_owned())
+}
+
+fn outcome(machine: &dyn Machine) -> Option<Outcome> {
+    let frame = frame::<MyLab>(machine)?;
+    // The facts of the latest press, the newest first.
+    let is_press = |fact: &Fact| matches!(fact, Fact::Asked { .. } | Fact::Resent { .. });
+    let press = facts(&frame).find(|fact| is_press(fact))?;
+    let since = facts(&frame).take_while(|fact| !is_press(fact));
+    let charges = since.clone().filter(|fact| matches!(fact, Fact::Charged { .. })).count();
+    let ignored = since.filter(|fact| matches!(fact, Fact::Ignored { .. })).count();
+    let (&Fact::Asked { id } | &Fact::Resent { id }) = press else { return None };
+    let expected = usize::from(matches!(press, Fact::Asked { .. }));
+    Some(if !frame.event_queue.is_empty() {
+        Outcome::pending(&format!("Payment {id} is under way."))
+    } else if charges > expected {
+        Outcome::new(
+            Tone::Lost,
+            &format!("The client resent payment {id}, and the server charged it again."),
+        )
+    } else if ignored > 0 {
+        Outcome::new(
+            Tone::Ok,
+            &format!(
+                "The client resent payment {id}. The server knew its id, and ignored the duplicate."
+            ),
+        )
+    } else {
+        Outcome::new(Tone::Ok, &format!("Payment {id} is charged once, and acknowledged."))
+    })
+}
+
+fn refusal(machine: &dyn Machine, _action: &str) -> Option<String> {
+    let payments = frame::<MyLab>(machine)?.model.payments;
+    Some(format!("The client makes {payments} payments. Raise that parameter, or start again."))
+}
