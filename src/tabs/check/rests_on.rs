@@ -3,7 +3,6 @@
 use super::counterexample::unreplayed;
 use crate::session::{Msg, Watch};
 use crate::ui::hear::on_click;
-use lab_kit::Entry;
 use lab_kit::check::scope::rests_on::{Breach, Change, RestsOn};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -11,7 +10,6 @@ use yew::prelude::*;
 
 /// The list. `staged` has the parameter values of the run in the picture.
 pub fn rests_on(
-    entry: &Entry,
     rests_on: &RestsOn,
     is_searching: bool,
     staged: &[i64],
@@ -20,7 +18,7 @@ pub fn rests_on(
     let broken: Vec<_> = rests_on.broken().collect();
     let rows = broken.chunk_by(|one, next| one.0.param.key == next.0.param.key).map(|changes| {
         let buttons =
-            changes.iter().map(|(change, breach)| button(entry, change, breach, staged, on));
+            changes.iter().map(|(change, breach)| button(change, breach, staged, on));
         let setting = tag!(dt).text(changes[0].0.proved());
         tag!(div).key(changes[0].0.param.key).child(setting).child(tag!(dd).children(buttons))
     });
@@ -38,7 +36,6 @@ pub fn rests_on(
 
 /// The button that plays the counterexample of a change.
 fn button(
-    entry: &Entry,
     change: &Change,
     breach: &Breach,
     staged: &[i64],

@@ -37,6 +37,9 @@ use crate::Source;
 pub struct Guide {
     /// Five to seven moments of real runs. They answer the lab's question.
     pub story: &'static [Stop],
+    /// The five terms that its primary source and an interviewer would use, separated by commas. The story says each.
+    /// The choice is model-labelled.
+    pub key_terms: &'static str,
     /// What happened in the story and why it matters, in a sentence or two.
     pub ending: &'static str,
     /// Three sentences to remember.
@@ -61,6 +64,7 @@ impl Guide {
     /// No guide.
     pub const NONE: Guide = Guide {
         story: &[],
+        key_terms: "",
         ending: "",
         remember: &[],
         tries: &[],

@@ -98,6 +98,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "acknowledgement, timeout, resend, duplicate, deduplication",
     ending: "A lost acknowledgement caused a resend. Only the id prevented a second charge.",
     tries: TRIES,
     challenges: CHALLENGES,

@@ -237,6 +237,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "condition variable, backpressure, deadlock, mutex, queue depth",
     ending: "A full queue made the producer wait for the consumer, which protects the memory. The \
              wait became endless when a signal woke the wrong thread.",
     tries: TRIES,

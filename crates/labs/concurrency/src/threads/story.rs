@@ -230,6 +230,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "race condition, mutex, deadlock, Amdahl’s law, lock ordering",
     ending: "Four threads made the job twice as fast. Shared memory lost an update, a lock \
              prevented that, and a deadlock stopped every thread.",
     tries: TRIES,

@@ -234,6 +234,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "read replica, replication lag, read-your-writes, shard key, hot shard",
     ending: "A larger machine changes nothing for the application. Replicas share reads, but lag. Shards share \
              writes too, but some queries must ask them all.",
     tries: TRIES,

@@ -204,6 +204,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "access pattern, secondary index, column store, B+ tree, LSM tree",
     ending: "No layout won every query. Pages are only one part of the choice: transactions, operations and \
              scaling out count too.",
     tries: TRIES,

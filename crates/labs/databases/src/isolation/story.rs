@@ -221,6 +221,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "dirty read, lost update, snapshot isolation, write skew, serializable",
     ending: "Overlapping transactions read stale or uncommitted rows. Each level prevents some of \
              that, and pays with waits or aborts.",
     tries: TRIES,

@@ -269,6 +269,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "change data capture, backfill, cutover, dual writes, strangler fig",
     ending: "A backfill alone misses writes, and dual writes can arrive out of order. One ordered stream keeps two \
              databases in sync, for a move or for ever.",
     tries: TRIES,

@@ -239,6 +239,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "two-phase locking, exclusive lock, deadlock, waits-for graph, optimistic concurrency control",
     ending: "Locks are pessimistic: they make a transaction wait, and waits can deadlock or pile up. Optimistic \
              control makes it start over, \
              which wastes work. So locks suit busy CPUs, and optimistic control suits idle ones.",

@@ -223,6 +223,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "write-ahead log, fsync, durability, atomicity, checkpoint",
     ending: "A synced commit record made the transfer durable, and the log made it atomic. For the C and \
              the I of ACID, overdraw an account or read during a transfer.",
     tries: TRIES,

@@ -292,6 +292,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "message id, offset, acknowledgement, at least once, idempotent",
     ending: "After a disconnect, a client cannot know what arrived. The message id made resending safe, and the \
              offset gave everybody the same conversation.",
     tries: TRIES,

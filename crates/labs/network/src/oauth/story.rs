@@ -285,6 +285,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "access token, authorization code flow, PKCE, CSRF, single sign-on",
     ending: "Each check makes a stolen secret worth less. Expiry limits a token’s time, and the audience limits its \
              place. State and PKCE tie a code to one login.",
     tries: TRIES,

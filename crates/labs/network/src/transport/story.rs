@@ -221,6 +221,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "three-way handshake, retransmission, head-of-line blocking, flow control, congestion control",
     ending: "TCP turns packets that get lost into a complete, ordered stream. It pays with latency: it waits for the \
              handshake, for resends, and for its window. UDP never waits, and promises nothing.",
     tries: TRIES,

@@ -266,6 +266,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "polling, long polling, server-sent events, upgrade handshake, cursor",
     ending: "A server can push only over an open connection. Server-sent events use it in one direction, a \
              WebSocket in both. When it broke, only a cursor saved the news.",
     tries: TRIES,

@@ -263,6 +263,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "model checking, counterexample, invariant, liveness, linearizable",
     ending: "Model checking found three counterexamples. One invariant always held: no server invents a value. \
              Now write your own protocols in Play, up to a linearizable store.",
     tries: TRIES,

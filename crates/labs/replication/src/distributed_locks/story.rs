@@ -217,6 +217,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "distributed lock, lease, TTL, fencing token, conditional write",
     ending: "The lock expired during a pause, and two buyers believed that they held it. Only a check in the database sold the seat once.",
     tries: TRIES,
     challenges: CHALLENGES,

@@ -209,6 +209,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "failure detector, heartbeat, gossip, SWIM, incarnation number",
     ending: "A few pings noticed the silence, and gossip told a thousand servers. Suspicion saved the slow server, and delayed the verdict on the dead one.",
     tries: TRIES,
     challenges: CHALLENGES,

@@ -245,6 +245,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "replica, quorum, CAP theorem, vector clock, eventual consistency",
     ending: "Overlapping quorums kept reads fresh, but one side of the partition had to refuse. Small quorums kept \
              availability, but the replicas agreed only later: eventual consistency. Vector clocks revealed their \
              conflict.",

@@ -192,6 +192,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "consensus, leader election, log replication, election timeout, term",
     ending: "Raft is a consensus algorithm: its servers agree on one log. A follower took over with the votes of a \
              majority. Acknowledged writes survived only when a majority \
         stored them and voters compared logs.",

@@ -179,6 +179,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "log matching, commit index, next index, no-op, replicated state machine",
     ending: "Each append names the preceding entry, so a follower notices where its log differs. The leader steps \
              back to the last shared entry, and overwrites the rest. Only uncommitted entries are lost.",
     tries: TRIES,

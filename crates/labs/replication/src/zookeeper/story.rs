@@ -194,6 +194,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "znode, ephemeral znode, session, a watch, epoch",
     ending: "The tree said who is a member and who is next. It could not stop a replaced controller from acting: the epoch did that.",
     tries: TRIES,
     challenges: CHALLENGES,

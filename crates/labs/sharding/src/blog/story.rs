@@ -261,6 +261,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "shard key, scatter-gather, offset pagination, cursor pagination, resharding",
     ending: "No server numbered all posts. Ids that begin with the time were enough to merge a timeline, to page through it, and to move a user.",
     tries: TRIES,
     challenges: CHALLENGES,

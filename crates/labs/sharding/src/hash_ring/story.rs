@@ -251,6 +251,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "consistent hashing, hash ring, rebalancing, virtual nodes, replica",
     ending: "A fourth shard moved three quarters of the keys under modulo hashing, and about one quarter on the ring. So a cluster can grow without copying nearly all its data.",
     tries: TRIES,
     challenges: CHALLENGES,

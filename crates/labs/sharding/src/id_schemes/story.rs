@@ -248,6 +248,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "primary key, UUIDv4, UUIDv7, auto-increment, collision",
     ending: "Every scheme paid something. The counter needs a round trip, ranges lose the exact \
              order, and strides resist growth. UUIDs are long, and ids by time trust clocks.",
     tries: TRIES,

@@ -222,6 +222,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "timestamp, worker id, sequence number, clock skew, NTP",
     ending: "The workers made unique ids without a single message, roughly sorted by time. \
              That holds while their worker ids differ and each remembers its last id.",
     tries: TRIES,

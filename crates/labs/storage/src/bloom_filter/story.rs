@@ -215,6 +215,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "bit array, hash functions, false positive, false negative, false positive rate",
     ending: "One bit that is 0 proves that a name is free. Bits that are 1 prove nothing, so the database decides. Now \
              type a name of your own. On the tab Play, a calculator below the picture sizes a filter for you.",
     tries: TRIES,

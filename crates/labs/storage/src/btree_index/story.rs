@@ -219,6 +219,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "B+ tree, sequential keys, page split, buffer pool, write amplification",
     ending: "Random keys became slow when their index outgrew the buffer pool. Nearly every small row then cost \
              the write of a whole page: write amplification.",
     tries: TRIES,

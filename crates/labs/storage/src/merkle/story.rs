@@ -161,6 +161,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "Merkle tree, root hash, leaf, anti-entropy, replicas",
     ending: "One equal hash rules out a whole range. So 41 hashes found one key in a million, and only that key was sent.",
     tries: TRIES,
     challenges: CHALLENGES,

@@ -215,6 +215,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "inverted index, posting list, BM25, term frequency, idf",
     ending: "The index did the reading when the texts were written. A query only walked two lists, and BM25 \
              ordered the hits.",
     tries: TRIES,

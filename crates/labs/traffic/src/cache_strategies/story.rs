@@ -225,6 +225,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "cache-aside, write-through, write-back, cache invalidation, TTL",
     ending: "Cache and database cannot change in the same step. The order of their steps decides what can be stale, \
              and what a crash loses.",
     tries: TRIES,

@@ -245,6 +245,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "TTL, stale, cache hit, origin, request coalescing",
     ending: "The second visitor was eight times faster, because the first one left a copy nearby. A longer TTL \
              gives more cache hits, but serves an old version for longer. A personal response must never be \
              shared.",

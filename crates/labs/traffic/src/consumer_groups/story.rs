@@ -224,6 +224,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "consumer group, offset, consumer lag, rebalance, session timeout",
     ending: "The log keeps its messages, and each group keeps one offset for each partition. After a crash, another \
              consumer goes on from that offset. So a commit after the work can repeat a message, and a commit before \
              it can lose one.",

@@ -206,6 +206,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "round robin, least connections, health check, power of two choices, tail latency",
     ending: "A healthy server with little work should answer. Counts find that server, but fast errors and \
              stale counts mislead. Health checks and two random choices limit the damage.",
     tries: TRIES,

@@ -266,6 +266,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "visibility timeout, at least once, idempotent, dead-letter queue, poison message",
     ending: "A crashed worker’s message comes back after the visibility timeout. So does a slow worker’s message. \
              That is why workers must be idempotent, and why receives need a limit. The timeout must also fit \
              the work: an SQS FIFO queue refuses a late delete.",

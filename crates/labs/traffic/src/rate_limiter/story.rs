@@ -255,6 +255,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "token bucket, leaky bucket, fixed window, sliding log, burst",
     ending: "The same limit let 5, 9, 10 or 15 requests pass. The algorithm decides how large a burst can be. Several \
              servers keep its bound when they change one shared count atomically.",
     tries: TRIES,

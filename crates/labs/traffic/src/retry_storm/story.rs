@@ -279,6 +279,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "retry storm, goodput, circuit breaker, backoff, metastable failure",
     ending: "The pause only started the outage. Retries kept it going, because the server worked on attempts that \
              nobody waited for. Such a self-sustaining outage is a metastable failure. A fix must send fewer \
              attempts, or skip the late ones.",

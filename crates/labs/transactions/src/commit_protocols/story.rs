@@ -237,6 +237,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "atomic, blocking, isolation, compensation, partition",
     ending: "No protocol wins every time. Choose a protocol by the price that you can accept: blocking, \
              disagreement in a partition, or visible half-done orders.",
     tries: TRIES,

@@ -244,6 +244,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "local transaction, compensation, orchestration, isolation, idempotent",
     ending: "Each step committed at once, and a compensation undid it when a later step failed. No \
              order waited for a lock, but a second order saw the first half done.",
     tries: TRIES,

@@ -202,6 +202,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "resource manager, transaction manager, invariant, counterexample, model checker",
     ending: "One rule made the commit atomic: commit only when all are prepared. One counterexample disproves \
              a protocol, but a proof needs every reachable state.",
     tries: TRIES,

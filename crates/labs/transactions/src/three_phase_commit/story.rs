@@ -204,6 +204,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "pre-commit, termination protocol, non-blocking, failure detector, partition",
     ending: "The pre-commit let the participants finish without their coordinator: the protocol is non-blocking. \
              But when they mistook a partition for a crash, they did half an order.",
     tries: TRIES,

@@ -265,6 +265,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "coordinator, participant, prepare, in doubt, blocking",
     ending: "Without a protocol, one crash left half an order. With two-phase commit the participants always \
              agreed, but they had to wait for a crashed coordinator.",
     tries: TRIES,

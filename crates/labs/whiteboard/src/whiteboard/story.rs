@@ -108,6 +108,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "throughput, bottleneck, conditional write, idempotency key, SLO",
     ending: "A design is judged by each SLO (service level objective), such as 99 % availability. Draw your own on \
              Play, or solve a design problem on Practice.",
     tries: TRIES,

@@ -248,6 +248,7 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
+    key_terms: "throughput, latency, availability, bottleneck, single point of failure",
     ending: "The system serves 32 times as many users as at first. Each new component removed one bottleneck, and the \
              next one appeared. The CDN, the load balancer and the queue are still single points of failure. An \
              SLO (service level objective) says what is good enough, such as 99 % availability. Each user sends 50 \
