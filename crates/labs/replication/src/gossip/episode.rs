@@ -1,7 +1,7 @@
 //! What has happened since the user's latest action, and when its result is there. No rule depends on it.
 
-use super::messages::Action;
 use super::messages::Status::{Alive, Dead};
+use super::messages::{Action, Fact};
 use super::params::{FailureDetector, ROUNDS};
 use super::rules::State;
 use kernel::NodeStatus;
@@ -17,6 +17,8 @@ pub(super) struct Episode {
     pub dead_before: u16,
     pub most_dead: u16,
     pub most_suspect: u16,
+    /// Whether a server has declared s1 dead since, although s1 had not crashed.
+    pub has_false_alarm: bool,
     /// How s1 is, and since when. A pause ends by itself.
     truth: NodeStatus,
     since: u32,
@@ -33,6 +35,7 @@ impl Episode {
             dead_before: state.counts.dead,
             most_dead: state.counts.dead,
             most_suspect: 0,
+            has_false_alarm: false,
             truth: state.truth,
             since: state.ledger.0.round,
             steps: 0,
@@ -41,8 +44,10 @@ impl Episode {
         }
     }
 
-    /// The same after one more step.
-    pub fn continued(mut self, lab: &FailureDetector, state: &State) -> Episode {
+    /// The same after one more step, which has told these facts.
+    pub fn continued(mut self, lab: &FailureDetector, state: &State, facts: &[Fact]) -> Episode {
+        let is_declared = facts.iter().any(|fact| matches!(fact, Fact::Declared { .. }));
+        self.has_false_alarm |= is_declared && state.truth != NodeStatus::Down;
         if self.truth != state.truth {
             (self.truth, self.since) = (state.truth, state.ledger.0.round);
             self.is_over &= self.steps >= STEPS_MAX;

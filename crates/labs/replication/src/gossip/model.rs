@@ -6,7 +6,7 @@ use super::messages::{Action, CRASHES, CUTS, Event, FREEZES, Fact, PAUSES};
 use super::params::{Detector, FailureDetector, ROUNDS};
 use super::rules::{Counts, Load, State, Step};
 use kernel::NodeStatus::{self, Down, Up};
-use kernel::{Allowance, Cx, Figure, Fold, Law, Metric, Model, Row, Search, Span, Until};
+use kernel::{Allowance, Cx, Figure, Fold, Law, Metric, Model, Row, Search, Span, Until, nested};
 
 pub const ACCURATE: &str = "No live server is declared dead";
 pub const SPREAD: &str = "A rumour reaches every server";
@@ -100,7 +100,7 @@ impl Model for FailureDetector {
     }
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Self>) {
-        let before = state.counts;
+        let (before, told) = (state.counts, nested::told(cx).len());
         let mut step = Step { lab: self, state, cx };
         match event {
             Event::Round => step.round(),
@@ -113,7 +113,9 @@ impl Model for FailureDetector {
                 cx.tell(Fact::Cleared);
             }
         }
-        state.ledger.0.episode = state.ledger.0.episode.take().map(|it| it.continued(self, state));
+        let facts = &nested::told(cx)[told..];
+        state.ledger.0.episode =
+            state.ledger.0.episode.take().map(|it| it.continued(self, state, facts));
         let is_told = self.detector == Detector::Gossip && state.servers[1].belief.status == Dead;
         if !(state.truth == Down && (state.all(Dead) || is_told && state.is_quiet())) {
             cx.after_once(self.round(), Event::Round);

@@ -12,10 +12,12 @@ pub const PLAY: Play = Play {
     preset: "by-hand",
     script: Some("rumour"),
     param: "detector",
-    buttons: &["crash", "pause|resume"],
+    buttons: &["crash", "pause"],
     outcome,
     is_idle: Some(is_idle),
+    refusal,
     fault,
+    repair: "resume|heal",
     question: "slow",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -46,18 +48,49 @@ fn fault(script: &mut Script) -> Option<String> {
     Some(if is_stopped { "Resume s1, then freeze it".to_owned() } else { Action::Freeze.words() })
 }
 
+fn refusal(machine: &dyn Machine, _: &str) -> Option<String> {
+    let what = match frame::<FailureDetector>(machine)?.state.truth {
+        NodeStatus::Up => return None,
+        NodeStatus::Paused => "is paused",
+        NodeStatus::Down => "has crashed",
+    };
+    Some(format!("Server s1 {what} already. Press “{}” first.", Action::Resume.words()))
+}
+
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<FailureDetector>(machine)?;
     let (lab, state, episode) = (frame.model, frame.state, frame.state.ledger.0.episode.as_ref()?);
     let is_final = episode.is_over || frame.event_queue.is_empty();
     let (tone, text) = match state.truth {
-        _ if !is_final => return Some(Outcome::pending(&under_way(lab, state))),
+        _ if !is_final => return Some(Outcome::pending(&under_way(lab, state, episode))),
+        NodeStatus::Down | NodeStatus::Paused if episode.action == Action::Heal => (
+            Tone::Wait,
+            format!(
+                "The partition is healed, but s1 does not run. Press “{}”.",
+                Action::Resume.words()
+            ),
+        ),
         NodeStatus::Down => after_crash(lab, state, episode, frame.event_queue.is_empty()),
         NodeStatus::Paused => during_pause(lab, state),
         NodeStatus::Up if state.is_cut => during_partition(lab, episode),
         NodeStatus::Up => after_return(lab, state, episode),
     };
-    Some(Outcome::new(tone, &text))
+    // Gossip that stops early leaves some servers with an older incarnation, even if all trust s1.
+    let missed = if lab.gossips() && state.is_quiet() { state.unaware() } else { 0 };
+    Some(match tone {
+        Tone::Ok if missed > 0 => {
+            let missed = servers(lab, missed as u16);
+            Outcome::new(
+                Tone::Wait,
+                &format!("{text} The latest rumour stopped too early, and missed {missed}."),
+            )
+        }
+        Tone::Ok if episode.has_false_alarm => Outcome::new(
+            Tone::Wait,
+            &format!("{text} Meanwhile, a timeout expired, and s1 was wrongly declared dead."),
+        ),
+        _ => Outcome::new(tone, &text),
+    })
 }
 
 /// So many of the servers that watch s1: “all 999 other servers”.
@@ -68,13 +101,16 @@ fn servers(lab: &FailureDetector, count: u16) -> String {
     }
 }
 
-fn under_way(lab: &FailureDetector, state: &State) -> String {
+fn under_way(lab: &FailureDetector, state: &State, episode: &Episode) -> String {
     let what = match state.truth {
         NodeStatus::Down => "has crashed",
         NodeStatus::Paused => "is paused",
         NodeStatus::Up => "runs",
     };
     let next = match state.counts.dead {
+        0 if episode.most_dead > 0 => {
+            "It had been declared dead, but no server believes that at this moment."
+        }
         0 => "No server has declared it dead so far.",
         _ if lab.gossips() && state.truth != NodeStatus::Up => {
             "The rumour of its death spreads by gossip."
@@ -144,12 +180,19 @@ fn during_pause(lab: &FailureDetector, state: &State) -> (Tone, String) {
 }
 
 fn during_partition(lab: &FailureDetector, episode: &Episode) -> (Tone, String) {
-    let start = "Server s1 runs, but is partitioned from s2.";
+    let start = match episode.action {
+        Action::Cut => "Server s1 runs, but is partitioned from s2.",
+        _ => "Server s1 runs again, but is still partitioned from s2.",
+    };
     let why = match lab.detector {
         _ if episode.most_dead > 0 => {
             return (
                 Tone::Lost,
-                format!("{start} At worst, {} believed it dead.", servers(lab, episode.most_dead)),
+                format!(
+                    "{start} At worst, {} believed it dead. Press “{}”.",
+                    servers(lab, episode.most_dead),
+                    Action::Heal.words()
+                ),
             );
         }
         Detector::Majority => ", because a majority must agree",
@@ -236,6 +279,48 @@ mod tests {
     fn only_an_incarnation_number_ends_the_rumour() {
         assert!(said("by-hand", &["break", "resume"]).contains("s1 refuted the rumour"));
         assert!(said("by-hand&incarnations=off", &["break", "resume"]).contains("cannot refute"));
+    }
+
+    #[test]
+    fn each_lasting_fault_has_its_repair_on_a_button_of_its_own() {
+        let entry = lab_kit::testing::entry::<FailureDetector>();
+        for (presses, repair) in
+            [(&["pause", "cut"][..], "heal"), (&["crash"], "resume"), (&["freeze"], "resume")]
+        {
+            let (run, _) = lab_kit::presses::pressed(entry, "by-hand", presses);
+            assert_eq!(entry.repair(run.machine()).unwrap().text, repair);
+            assert!(
+                entry.ordinary_actions(run.machine()).iter().flatten().all(|it| it.text != repair)
+            );
+        }
+    }
+
+    #[test]
+    fn a_fault_as_the_first_press_has_its_result() {
+        assert!(said("by-hand", &["freeze"]).contains("only paused, yet all 999"));
+        assert!(
+            said("by-hand", &["cut"]).ends_with("believed it dead. Press “Heal the partition”.")
+        );
+    }
+
+    #[test]
+    fn a_healed_partition_does_not_bring_a_crashed_server_back() {
+        assert!(
+            said("by-hand", &["cut", "crash", "heal"])
+                .ends_with("does not run. Press “Resume s1”.")
+        );
+    }
+
+    #[test]
+    fn the_sentence_remembers_a_declaration_that_s1_has_refuted() {
+        let mut run = lab_kit::testing::entry::<FailureDetector>().run("by-hand").unwrap();
+        run.take(kernel::UserAction::Say("cut".into())).unwrap();
+        let mut texts = Vec::from_iter((0..100).map(|_| {
+            run.step();
+            outcome(run.machine()).unwrap().text
+        }));
+        texts.dedup();
+        assert!(texts.len() > 2 && texts[1..].iter().all(|it| !it.contains("so far")), "{texts:?}");
     }
 
     #[test]

@@ -129,7 +129,11 @@ impl Lab for Failover {
     };
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
-        Ok(Failover::read(params))
+        let model = Failover::read(params);
+        Ok(match model.by_hand {
+            true => Failover { lifetime: Span::ZERO, every: Span::ZERO, elections: 0, ..model },
+            false => model,
+        })
     }
 
     fn summary(&self, state: &State) -> String {

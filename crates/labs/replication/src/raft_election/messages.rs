@@ -52,6 +52,9 @@ kernel::worded! {
         Disconnect { server: u8 } = Aim::at(*server).for_one(PARTITIONS).or_by_chance(),
             "Disconnect s{server}";
         Reconnect { server: u8 } = Aim::at(*server).or_by_chance(), "Reconnect s{server}";
+        // Only a run by hand has these two. Its menu begins with `Revive`, a restart, and links index that menu.
+        Revive { server: u8 } = Aim::default(), "Restart s{server}";
+        Set { value: String } = Aim::default(), "Write “{value}”";
     }
 }
 
@@ -65,6 +68,7 @@ kernel::worded! {
         Acknowledged { server: u8, write: Write } = Sense::note(Good, *server),
             "s{server} acknowledged write {write} to its client";
         Refused = Sense::mark(Wait), "a write failed: there is no leader";
+        Unsent { value: String } = Sense::mark(Wait), "write “{value}” failed: there is no leader";
         Missing { write: Write } = Sense::mark(Lost),
             "write {write} was acknowledged, but the newest leader lacks it";
         Stood { server: u8, term: u32 } = Sense::PLAIN,

@@ -1,11 +1,16 @@
 //! Parameters and state, and what the kernel asks of them.
 
+use super::by_hand::{self, Client, names};
 use super::log::{EMPTY, Write, Writes};
 use super::messages::{Action, CLIENTS, CRASHES, Event, Fact, PARTITIONS, WRITES};
 use super::properties;
 use super::rules::Step;
 use kernel::Range::{Linear, Log, Switch};
-use kernel::{Allowance, Aside, Cx, Figure, Law, Metric, Model, NodeStatus, Row, Search, Span};
+use kernel::{
+    Allowance, Aside, Budget, Class, Cx, Figure, Law, Metric, Model, NodeStatus, Place, Row, Said,
+    Search, Sign, Span, nested,
+};
+use lab_kit::play::ByHand;
 
 kernel::choices! {
     /// A rule that is left out.
@@ -129,6 +134,8 @@ pub struct State {
     pub lost: Aside<u32>,
     /// How many writes found no leader.
     pub refused: Aside<u32>,
+    /// The user's texts, and what has come of the latest press.
+    pub(super) client: ByHand<Client>,
 }
 
 impl State {
@@ -164,6 +171,12 @@ impl Failover {
         usize::from(self.servers / 2 + 1)
     }
 
+    fn menu(&self, state: &State) -> Vec<Action> {
+        let mut menu = Vec::new();
+        self.actions(state, &mut menu);
+        menu
+    }
+
     /// After this time a leader's broadcasts repeat.
     pub(super) fn period(&self) -> Span {
         if self.every > Span::ZERO { self.every } else { self.heartbeat }
@@ -184,8 +197,6 @@ impl Model for Failover {
         Allowance { budget: CRASHES, label: "crashes", limit: 0 },
         Allowance { budget: PARTITIONS, label: "partitions", limit: 0 },
     ];
-
-    kernel::told_by_words!();
 
     fn search(&self) -> Search {
         Search::Untimed
@@ -210,6 +221,7 @@ impl Model for Failover {
             acknowledged: Aside(0),
             lost: Aside(0),
             refused: Aside(0),
+            client: if self.by_hand { ByHand::new(Client::default()) } else { ByHand::default() },
         };
         let mut scheduled = vec![
             (self.every.min(self.latency), Event::Request),
@@ -227,16 +239,23 @@ impl Model for Failover {
     }
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Self>) {
+        let before = nested::told(cx).len();
         Step { model: self, state, cx }.happen(event);
+        by_hand::count_event(self, state);
+        by_hand::observe(self, state, &nested::told(cx)[before..]);
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
+        let before = nested::told(cx).len();
         Step { model: self, state, cx }.act(action);
+        by_hand::observe(self, state, &nested::told(cx)[before..]);
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
+        let down = state.which(|it| it.role == Role::Down).filter(|_| self.by_hand);
+        out.extend(down.take(1).map(|server| Action::Revive { server }));
         for (server, it) in (1..).zip(&state.servers) {
-            out.extend(it.leads().then_some(Action::Write { server }));
+            out.extend((it.leads() && !self.by_hand).then_some(Action::Write { server }));
             out.push(match it.role {
                 Role::Down => Action::Restart { server },
                 _ => Action::Crash { server },
@@ -246,6 +265,74 @@ impl Model for Failover {
                 false => Action::Reconnect { server },
             });
         }
+    }
+
+    fn accepts(&self, state: &State, action: &Action) -> bool {
+        match *action {
+            Action::Set { ref value } => self.by_hand && by_hand::fits(value),
+            Action::Revive { server } => {
+                self.by_hand && self.accepts(state, &Action::Restart { server })
+            }
+            _ => self.menu(state).contains(action),
+        }
+    }
+
+    fn write_action(&self, action: &Action) -> String {
+        if let Action::Set { value } = action {
+            [by_hand::WRITE, value].concat()
+        } else {
+            action.text()
+        }
+    }
+
+    fn read_action(&self, state: &State, text: &str) -> Option<Action> {
+        if let Some(value) = text.strip_prefix(by_hand::WRITE) {
+            return Some(Action::Set { value: value.to_owned() });
+        }
+        match text.strip_prefix("revive ") {
+            Some(server) => Some(Action::Revive { server: server.parse().ok()? }),
+            None => self.menu(state).into_iter().find(|action| action.text() == text),
+        }
+    }
+
+    fn name_action(&self, action: &Action) -> String {
+        action.words()
+    }
+
+    fn price(&self, action: &Action) -> Option<Budget> {
+        action.about().price
+    }
+
+    fn is_random_fault(&self, action: &Action) -> bool {
+        action.about().is_random_fault
+    }
+
+    fn aim(&self, action: &Action) -> Option<Place> {
+        action.about().place
+    }
+
+    fn class(&self, event: &Event) -> Class {
+        event.about().class
+    }
+
+    fn place(&self, event: &Event) -> Option<Place> {
+        event.about().place
+    }
+
+    fn name_event(&self, event: &Event) -> String {
+        if self.by_hand { names::event(event) } else { event.words() }
+    }
+
+    fn say(&self, fact: &Fact) -> Said {
+        fact.about().said(if self.by_hand { names::fact(fact) } else { fact.words() })
+    }
+
+    fn sign(&self, fact: &Fact) -> Option<Sign> {
+        if self.by_hand { names::sign(fact) } else { fact.about().sign }
+    }
+
+    fn reword(&self, state: &State, text: String) -> String {
+        state.client.get().and_then(|client| client.reword(&text)).unwrap_or(text)
     }
 
     fn calm(&self, state: &State) -> bool {
@@ -275,14 +362,20 @@ impl Model for Failover {
     }
 
     fn caption(&self, event: &Event) -> String {
-        event.words().split(':').take(1).collect()
+        self.name_event(event).split(':').take(1).collect()
     }
 
     fn outline(&self, state: &State) -> Vec<Row> {
         let rows = |(server, it): (u8, &Server)| {
             let last = match it.log {
                 EMPTY => "none".to_owned(),
-                log => format!("{log}, of term {}", state.writes.get(log).term),
+                log => {
+                    let name = state
+                        .client
+                        .get()
+                        .map_or_else(|| log.to_string(), |it| it.text(log).to_owned());
+                    format!("{name}, of term {}", state.writes.get(log).term)
+                }
             };
             [("role", it.title().to_owned()), ("term", it.term.to_string()), ("last write", last)]
                 .map(|(key, value)| Row::new(format!("s{server}"), key, value))

@@ -2,7 +2,7 @@
 
 use super::messages::Fact;
 use super::model::{Failover, Server, State};
-use kernel::{Edge, Fold, Law, Metric};
+use kernel::{Edge, Fold, Law, Metric, Model};
 use lab_kit::check::{never, seen};
 
 pub const KEPT: &str = "The newest leader has every acknowledged write";
@@ -14,8 +14,9 @@ pub const DEPOSED: &str = "A running leader is replaced";
 pub const DISCARDED: &str = "A server discards a write";
 
 pub const LAWS: &[Law<Failover>] = &[
-    Law::always_told(KEPT, |model, _, facts| {
+    Law::always_told(KEPT, |model: &Failover, state, facts| {
         never(model, facts, |it| matches!(it, Fact::Missing { .. }))
+            .map_err(|why| model.reword(state, why.into()).into())
     }),
     Law::always_told(ONE, |model, _, facts| {
         never(model, facts, |it| matches!(it, Fact::Rival { .. }))

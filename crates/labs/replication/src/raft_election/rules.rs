@@ -42,6 +42,7 @@ impl Step<'_, '_> {
     pub fn act(mut self, action: Action) {
         match action {
             Action::Write { server } => self.write(server),
+            Action::Set { value } => self.write_text(value),
             Action::Crash { server } => {
                 self.cx.tell(Fact::Crashed { server });
                 self.set_role(server, Role::Down);
@@ -49,7 +50,7 @@ impl Step<'_, '_> {
                 self.cx
                     .cancel_where(|it| matches!(it, Event::Arrive { from, .. } if *from == server));
             }
-            Action::Restart { server } => {
+            Action::Restart { server } | Action::Revive { server } => {
                 self.cx.tell(Fact::Restarted { server });
                 self.set_role(server, Role::Follower);
             }
@@ -65,7 +66,7 @@ impl Step<'_, '_> {
         self.prune();
     }
 
-    fn write(&mut self, server: u8) {
+    pub fn write(&mut self, server: u8) {
         let Server { log, term, .. } = *self.server_mut(server);
         let write = self.state.writes.append(log, term);
         self.server_mut(server).log = write;

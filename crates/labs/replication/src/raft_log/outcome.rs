@@ -1,7 +1,7 @@
 //! What has become of the user's latest write or fault, in a sentence.
 
 use super::log::{Command, Entry};
-use super::messages::Fact;
+use super::messages::{Action, Fact};
 use super::model::RaftLog;
 use super::state::{Server, State};
 use kernel::{Frame, Machine, Tone};
@@ -15,16 +15,40 @@ pub(super) fn effects<'a>(frame: &Frame<'a, RaftLog>) -> impl Iterator<Item = &'
     facts(frame).take_while(|fact| !fact.is_cause())
 }
 
+/// The user's election or heartbeat, unless a write or a fault has come since.
+fn prompt<'a>(frame: &Frame<'a, RaftLog>) -> Option<&'a Action> {
+    let (action, _) = frame.state.prompted.0.as_ref()?;
+    (!since_prompt(frame).any(Fact::is_cause)).then_some(action)
+}
+
+/// The facts since that action, or else all, the newest first.
+fn since_prompt<'a>(frame: &Frame<'a, RaftLog>) -> impl Iterator<Item = &'a Fact> + use<'a> {
+    let first =
+        frame.state.prompted.0.as_ref().map_or(0, |(_, steps)| frame.step - u64::from(*steps));
+    frame.recent.iter().rev().take_while(move |told| told.step >= first).map(|told| &told.fact)
+}
+
+/// The facts since the latest press of any kind, the newest first.
+fn news<'a>(frame: &Frame<'a, RaftLog>) -> impl Iterator<Item = &'a Fact> + use<'a> {
+    since_prompt(frame).take_while(|fact| !fact.is_cause())
+}
+
 pub(super) fn outcome(machine: &dyn Machine) -> Option<Outcome> {
-    let frame = frame::<RaftLog>(machine).filter(|frame| !frame.recent.is_empty())?;
+    let frame = frame::<RaftLog>(machine)
+        .filter(|frame| !frame.recent.is_empty() || prompt(frame).is_some())?;
     let (state, is_final) = (frame.state, frame.event_queue.is_empty());
     let cause = facts(&frame).find(|fact| fact.is_cause());
-    let harm = effects(&frame).filter(|fact| fact.is_harm()).last();
+    let harm = news(&frame).filter(|fact| fact.is_harm()).last();
     let (tone, text) = match (harm, cause) {
         (Some(harm), _) => (Tone::Lost, format!("A property is violated: {}.", harm.words())),
+        _ if let Some(action) = prompt(&frame) => after_prompt(&frame, action, is_final),
         (_, Some(Fact::Refused { command })) => {
-            let why = shortage(state).unwrap_or_default();
-            (Tone::Lost, format!("Your write “{command}” failed, because no server leads.{why}"))
+            let why = shortage(state).unwrap_or_else(|| match state.leader() {
+                Some(leader) => format!(" Now s{leader} leads, so you can write again."),
+                None if is_final => " Press a server to start an election.".to_owned(),
+                None => String::new(),
+            });
+            (Tone::Lost, format!("Your write “{command}” failed, because it found no leader.{why}"))
         }
         (_, Some(Fact::Appended { server, command, .. })) if !is_final => {
             (Tone::Plain, format!("The leader s{server} replicates “{command}” to its followers."))
@@ -60,8 +84,49 @@ fn after_write(state: &State, index: u32, entry: &Entry) -> (Tone, String) {
     (Tone::Ok, format!("{text} {who} applied it."))
 }
 
+fn after_prompt(frame: &Frame<'_, RaftLog>, action: &Action, is_final: bool) -> (Tone, String) {
+    let has = |is_it: &dyn Fn(&Fact) -> bool| news(frame).any(is_it);
+    let start = match *action {
+        Action::Elect { server, voters } => {
+            let has_lost =
+                has(&|it| matches!(it, Fact::Defeated { server: loser, .. } if *loser == server));
+            let result = if has_lost { ", and lost that election" } else { "" };
+            format!("Server s{server} asked {voters} for votes{result}. ")
+        }
+        Action::Heartbeat { from, to } => {
+            let (follower, sent) =
+                (frame.state.server(to), format!("Server s{from} sent a heartbeat to s{to}."));
+            let rest = match () {
+                _ if !is_final => String::new(),
+                _ if !frame.state.server(from).leads() => {
+                    format!(" Then s{from} learned of a higher term, and stopped leading.")
+                }
+                _ => format!(
+                    " The log of s{to} has {}, and its commit index is {}.",
+                    entries(follower),
+                    follower.commit
+                ),
+            };
+            return (Tone::Plain, sent + &rest + &repair(frame).unwrap_or_default());
+        }
+        _ => String::new(),
+    };
+    let (tone, rest) = if is_final { after_change(frame) } else { under_way(frame.state) };
+    (tone, start + &rest)
+}
+
+fn entries(server: &Server) -> String {
+    match server.log.last_index() {
+        1 => "1 entry".to_owned(),
+        count => format!("{count} entries"),
+    }
+}
+
 fn under_way(state: &State) -> (Tone, String) {
     let text = match state.leader() {
+        Some(leader) if !state.server(leader).is_connected => {
+            format!("The leader s{leader} reaches no other server.")
+        }
         Some(leader) => format!("The leader s{leader} brings the other logs up to date."),
         None => "No server leads.".to_owned(),
     };
@@ -77,7 +142,7 @@ fn after_change(frame: &Frame<'_, RaftLog>) -> (Tone, String) {
         let advice = "No leader reaches a majority. Press a server to start an election.";
         return (Tone::Wait, advice.to_owned());
     };
-    let is_new = effects(frame).any(|fact| matches!(fact, Fact::Elected { .. }));
+    let is_new = news(frame).any(|fact| matches!(fact, Fact::Elected { .. }));
     let text = match (is_new, kept(state, leader)) {
         (false, _) => format!("The leader is still s{leader}."),
         (true, None) => format!("Then s{leader} took over."),
@@ -85,8 +150,8 @@ fn after_change(frame: &Frame<'_, RaftLog>) -> (Tone, String) {
             "Then s{leader} took over. It has {write}, because a majority had stored it and would refuse an older log."
         ),
     };
-    let news = repair(frame).or_else(|| stray(state, leader)).or_else(|| replay(frame));
-    (Tone::Ok, text + &news.unwrap_or_default())
+    let more = repair(frame).or_else(|| stray(state, leader)).or_else(|| replay(frame));
+    (Tone::Ok, text + &more.unwrap_or_default())
 }
 
 /// A committed write that a leader has: the user's, or else the last one.
@@ -106,7 +171,7 @@ fn kept(state: &State, leader: u8) -> Option<String> {
 
 /// A further sentence, if a follower has replaced entries.
 fn repair(frame: &Frame<'_, RaftLog>) -> Option<String> {
-    effects(frame).find_map(|fact| {
+    news(frame).find_map(|fact| {
         let Fact::Replaced { server, entries } = fact else { return None };
         let (index, old) = entries.indexed().next()?;
         let new = frame.state.server(*server).log.get(index)?;
@@ -130,7 +195,7 @@ fn stray(state: &State, leader: u8) -> Option<String> {
 /// A further sentence, if the server that is back has caught up.
 fn replay(frame: &Frame<'_, RaftLog>) -> Option<String> {
     let (Fact::Restarted { server } | Fact::Reconnected { server }) =
-        facts(frame).find(|fact| fact.is_cause())?
+        since_prompt(frame).find(|fact| fact.is_cause())?
     else {
         return None;
     };
@@ -152,7 +217,14 @@ fn copies(state: &State, index: u32, entry: &Entry) -> String {
 fn shortage(state: &State) -> Option<String> {
     let (left, needed) = (state.which(Server::is_reachable).count(), state.majority());
     let (all, verb) = (state.servers.len(), if left == 1 { "is" } else { "are" });
-    (left < needed).then(|| {
-        format!(" Raft needs a majority, {needed} of {all} servers, but {left} {verb} left.")
-    })
+    if left >= needed {
+        return None;
+    }
+    let down = state.which(Server::is_down).members().map(|server| Action::Restart { server });
+    let apart =
+        state.which(|it| !it.is_connected).members().map(|server| Action::Reconnect { server });
+    let repair = down.chain(apart).next()?.words();
+    Some(format!(
+        " Raft needs a majority, {needed} of {all} servers, but {left} {verb} left. Press “{repair}”."
+    ))
 }

@@ -1,6 +1,7 @@
 //! What the servers have on their disks and in memory.
 
 use super::log::{Command, Entry, Log};
+use super::messages::Action;
 use kernel::{Aside, Time};
 use lab_kit::measure::numbers::list;
 use std::collections::VecDeque;
@@ -40,8 +41,7 @@ pub(crate) struct Server {
     pub log: Log,
     /// `commitIndex`. The server applies an entry as soon as it knows that the entry is committed.
     pub commit: u32,
-    /// The state machine: the last applied write of each key.
-    pub applied: Aside<Vec<Command>>,
+    pub applied: Aside<StateMachine>,
     /// When the leader took each write that it has yet to acknowledge.
     pub waiting: Aside<VecDeque<Time>>,
     /// Whether it reaches the other servers. Clients reach it either way.
@@ -82,10 +82,7 @@ impl Server {
     /// Raises its commit index, and applies the entries up to there in their order.
     pub fn apply(&mut self, commit: u32) {
         for Entry { command, .. } in &self.log.0[self.commit as usize..commit as usize] {
-            if command.key().is_some() {
-                self.applied.0.retain(|earlier| earlier.key() != command.key());
-                self.applied.0.push(command.clone());
-            }
+            self.applied.0.apply(command);
         }
         self.commit = commit;
     }
@@ -100,8 +97,35 @@ impl Server {
 
     /// Its state machine in words.
     pub fn values(&self) -> String {
-        let values: Vec<_> = self.applied.0.iter().map(Command::to_string).collect();
+        let values: Vec<_> = self.applied.0.writes().map(Command::to_string).collect();
         if values.is_empty() { "nothing".to_owned() } else { values.join(", ") }
+    }
+}
+
+/// The last applied write of each key.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct StateMachine {
+    /// Sorted by key, each with its turn among all applied writes.
+    by_key: Vec<(Command, u32)>,
+    turns: u32,
+}
+
+impl StateMachine {
+    fn apply(&mut self, command: &Command) {
+        let Some(key) = command.key() else { return };
+        self.turns += 1;
+        let write = (command.clone(), self.turns);
+        match self.by_key.binary_search_by(|(other, _)| other.key().cmp(&Some(key))) {
+            Ok(at) => self.by_key[at] = write,
+            Err(at) => self.by_key.insert(at, write),
+        }
+    }
+
+    /// The oldest first.
+    pub fn writes(&self) -> impl Iterator<Item = &Command> {
+        let mut by_turn = Vec::from_iter(&self.by_key);
+        by_turn.sort_unstable_by_key(|(_, turn)| *turn);
+        by_turn.into_iter().map(|(command, _)| command)
     }
 }
 
@@ -161,6 +185,8 @@ pub(crate) struct State {
     pub replaced: Aside<u32>,
     /// The latest write that the user has typed, with its index.
     pub yours: Aside<Option<(u32, Entry)>>,
+    /// The latest action if it is an election or a heartbeat, which no fact tells from a timer's, and the steps since.
+    pub prompted: Aside<Option<(Action, u32)>>,
 }
 
 impl State {
@@ -200,5 +226,23 @@ impl State {
     /// The write of a client that has no text of its own.
     pub fn next_write(&self) -> Command {
         Command::example(self.writes + 1, self.writes + 1)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_state_machine_has_the_last_write_of_each_key_in_the_order_of_the_log() {
+        let mut machine = StateMachine::default();
+        for text in ["z=1", "a=2", "m=3", "z = 4"] {
+            machine.apply(&Command::parse(text).unwrap());
+        }
+        machine.apply(&Command::NoOp);
+        assert_eq!(
+            Vec::from_iter(machine.writes().map(Command::to_string)),
+            ["a=2", "m=3", "z = 4"]
+        );
     }
 }

@@ -23,6 +23,9 @@ pub(super) struct Step<'a, 'b> {
 
 impl Step<'_, '_> {
     pub fn happen(mut self, event: Event) {
+        if let Some((_, steps)) = &mut self.state.prompted.0 {
+            *steps += 1;
+        }
         match event {
             Event::Arrive { from, to, term, message } => self.receive(from, to, term, message),
             Event::Resend { from, to } => self.send_append(from, to, self.model.batch),
@@ -36,6 +39,8 @@ impl Step<'_, '_> {
     }
 
     pub fn act(mut self, action: Action) {
+        let is_prompt = matches!(action, Action::Elect { .. } | Action::Heartbeat { .. });
+        self.state.prompted.0 = is_prompt.then(|| (action.clone(), 0));
         match action {
             Action::Set { command } => {
                 if let Some(leader) = self.write(command) {

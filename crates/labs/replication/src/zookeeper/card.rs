@@ -95,7 +95,8 @@ impl Lab for Coordination {
     };
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
-        Ok(Coordination::read(params))
+        let model = Coordination::read(params);
+        Ok(if model.by_hand { super::joining::cluster(model) } else { model })
     }
 
     fn concerns(&self, law: &str) -> bool {

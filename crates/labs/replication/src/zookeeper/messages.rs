@@ -36,6 +36,7 @@ kernel::worded! {
         Lose { broker: u8 } = Aim::at(*broker).for_one(FAULTS), "Lose the response to broker {broker}";
         Restart { broker: u8 } = Aim::at(*broker), "Restart broker {broker}";
         Stall = Aim::default(), "Pause the controller";
+        Join = Aim::default(), "Add a broker";
     }
 }
 

@@ -1,13 +1,15 @@
 //! The parameters, the state, and what brokers do.
 
+use super::joining::{self, Joining};
 use super::messages::{Action, Event, FAULTS, Fact, KEEPER, Leaders};
 use super::properties;
 use super::tree::{Session, Tree};
 use kernel::Range::{Linear, Switch};
 use kernel::{
     Allowance, Aside, Delay, Draw, Figure, Fingerprint, Law, Metric, Model, NodeStatus, Place, Row,
-    Search, Span,
+    Search, Span, nested,
 };
+use lab_kit::play::ByHand;
 
 pub type Cx<'a> = kernel::Cx<'a, Coordination>;
 
@@ -69,6 +71,8 @@ pub struct State {
     pub wakeups: Aside<u32>,
     /// The highest epoch in which each broker has obeyed or commanded. No broker reads it, and no crash clears it.
     followed: Aside<Vec<u32>>,
+    /// The brokers that the user has added, and the latest change.
+    pub(super) joining: ByHand<Joining>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -156,6 +160,77 @@ fn disconnect(broker: u8, cx: &mut Cx) {
 }
 
 impl Coordination {
+    fn happen(&self, state: &mut State, event: Event, cx: &mut Cx) {
+        match event {
+            Event::Create { broker } | Event::List { broker, .. } | Event::Assign { broker }
+                if state.on(broker).session == Session::Expired => {}
+            Event::Create { broker } => self.create(state, broker, cx),
+            Event::List { broker, number } => self.list(state, broker, number, cx),
+            Event::Assign { broker } => self.assign(state, broker, cx),
+            Event::Join { broker } => self.receive(state, broker, Input::Join, cx),
+            Event::Deleted { broker, .. } => self.receive(state, broker, Input::Deleted, cx),
+            Event::Changed { broker } => self.receive(state, broker, Input::Changed, cx),
+            Event::Expired { broker } => self.receive(state, broker, Input::Expired, cx),
+            Event::Command { to, epoch, leaders, .. } => {
+                self.receive(state, to, Input::Command(epoch, leaders), cx)
+            }
+            Event::TimeOut { broker } => {
+                self.expire(state, broker, cx);
+                self.revive(state.on(broker), broker, cx);
+            }
+            Event::Resume { broker } => self.resume(state, broker, cx),
+            Event::Fail { broker } => self.act(state, Action::Crash { broker }, cx),
+            Event::Return { broker } => self.act(state, Action::Restart { broker }, cx),
+        }
+    }
+
+    pub(super) fn act(&self, state: &mut State, action: Action, cx: &mut Cx) {
+        let controller = state.controller();
+        match action {
+            Action::Crash { broker } | Action::Pause { broker } => {
+                let (on, led) = (state.on(broker), controller == Some(broker));
+                if matches!(action, Action::Crash { .. }) {
+                    *on = Broker {
+                        node_status: NodeStatus::Down,
+                        session: on.session,
+                        seen: if self.durable { on.seen } else { 0 },
+                        ..Broker::default()
+                    };
+                    cx.tell(Fact::Crashed { broker, led });
+                    disconnect(broker, cx);
+                    self.revive(on, broker, cx);
+                } else {
+                    on.node_status = NodeStatus::Paused;
+                    cx.tell(Fact::Paused { broker, led, seconds: self.pause });
+                    cx.cancel(&Event::Fail { broker });
+                    cx.after(Span::secs(self.pause), Event::Resume { broker });
+                }
+                if on.session == Session::Open {
+                    self.fall_silent(broker, cx);
+                }
+            }
+            Action::Restart { broker } => {
+                let on = state.on(broker);
+                *on = Broker { seen: on.seen, ..Broker::default() };
+                cx.tell(Fact::Restarted { broker });
+                disconnect(broker, cx);
+                send(Event::Create { broker }, cx);
+            }
+            Action::Lose { broker } => {
+                state.on(broker).loses = true;
+                cx.tell(Fact::Doomed { broker });
+            }
+            Action::Join => joining::join(self, state, cx),
+            Action::Stall => {
+                if let Some(broker) = controller {
+                    return self.act(state, Action::Pause { broker }, cx);
+                }
+                state.is_armed = true;
+                cx.tell(Fact::Armed);
+            }
+        }
+    }
+
     pub(super) fn receive(&self, state: &mut State, broker: u8, input: Input, cx: &mut Cx) {
         let on = state.on(broker);
         match input {
@@ -180,7 +255,7 @@ impl Coordination {
                 }
                 self.doom(broker, cx);
                 if std::mem::take(&mut state.is_armed) {
-                    self.on_action(state, Action::Pause { broker }, cx);
+                    self.act(state, Action::Pause { broker }, cx);
                 }
             }
             Input::Changed => send(Event::Assign { broker }, cx),
@@ -278,80 +353,29 @@ impl Model for Coordination {
         let brokers = vec![Broker::default(); self.brokers.into()];
         let join = |broker| (Span::secs(u64::from(broker) - 1), Event::Join { broker });
         let followed = Aside(vec![0; self.brokers.into()]);
-        (State { brokers, followed, ..State::default() }, (1..=self.brokers).map(join).collect())
+        let state = State { brokers, followed, ..State::default() };
+        if self.by_hand {
+            return (joining::emptied(state), Vec::new());
+        }
+        (state, (1..=self.brokers).map(join).collect())
     }
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx) {
-        match event {
-            Event::Create { broker } | Event::List { broker, .. } | Event::Assign { broker }
-                if state.on(broker).session == Session::Expired => {}
-            Event::Create { broker } => self.create(state, broker, cx),
-            Event::List { broker, number } => self.list(state, broker, number, cx),
-            Event::Assign { broker } => self.assign(state, broker, cx),
-            Event::Join { broker } => self.receive(state, broker, Input::Join, cx),
-            Event::Deleted { broker, .. } => self.receive(state, broker, Input::Deleted, cx),
-            Event::Changed { broker } => self.receive(state, broker, Input::Changed, cx),
-            Event::Expired { broker } => self.receive(state, broker, Input::Expired, cx),
-            Event::Command { to, epoch, leaders, .. } => {
-                self.receive(state, to, Input::Command(epoch, leaders), cx)
-            }
-            Event::TimeOut { broker } => {
-                self.expire(state, broker, cx);
-                self.revive(state.on(broker), broker, cx);
-            }
-            Event::Resume { broker } => self.resume(state, broker, cx),
-            Event::Fail { broker } => self.on_action(state, Action::Crash { broker }, cx),
-            Event::Return { broker } => self.on_action(state, Action::Restart { broker }, cx),
-        }
+        let before = nested::told(cx).len();
+        self.happen(state, event, cx);
+        joining::observe(state, &nested::told(cx)[before..]);
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx) {
-        let controller = state.controller();
-        match action {
-            Action::Crash { broker } | Action::Pause { broker } => {
-                let (on, led) = (state.on(broker), controller == Some(broker));
-                if matches!(action, Action::Crash { .. }) {
-                    *on = Broker {
-                        node_status: NodeStatus::Down,
-                        session: on.session,
-                        seen: if self.durable { on.seen } else { 0 },
-                        ..Broker::default()
-                    };
-                    cx.tell(Fact::Crashed { broker, led });
-                    disconnect(broker, cx);
-                    self.revive(on, broker, cx);
-                } else {
-                    on.node_status = NodeStatus::Paused;
-                    cx.tell(Fact::Paused { broker, led, seconds: self.pause });
-                    cx.cancel(&Event::Fail { broker });
-                    cx.after(Span::secs(self.pause), Event::Resume { broker });
-                }
-                if on.session == Session::Open {
-                    self.fall_silent(broker, cx);
-                }
-            }
-            Action::Restart { broker } => {
-                let on = state.on(broker);
-                *on = Broker { seen: on.seen, ..Broker::default() };
-                cx.tell(Fact::Restarted { broker });
-                disconnect(broker, cx);
-                send(Event::Create { broker }, cx);
-            }
-            Action::Lose { broker } => {
-                state.on(broker).loses = true;
-                cx.tell(Fact::Doomed { broker });
-            }
-            Action::Stall => {
-                if let Some(broker) = controller {
-                    return self.on_action(state, Action::Pause { broker }, cx);
-                }
-                state.is_armed = true;
-                cx.tell(Fact::Armed);
-            }
-        }
+        let before = nested::told(cx).len();
+        self.act(state, action, cx);
+        joining::observe(state, &nested::told(cx)[before..]);
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
+        if let Some(joining) = state.joining.get() {
+            return joining.actions(state, out);
+        }
         for (broker, on) in (1..).zip(&state.brokers) {
             if on.node_status == NodeStatus::Up {
                 out.extend([Action::Crash { broker }, Action::Pause { broker }]);
@@ -361,8 +385,11 @@ impl Model for Coordination {
         }
     }
 
-    fn by_hand(&self, _: &State, out: &mut Vec<Action>) {
-        out.push(Action::Stall);
+    fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
+        match state.joining.get() {
+            Some(joining) => out.extend(joining.restarts(state)),
+            None => out.push(Action::Stall),
+        }
     }
 
     fn figures(&self, state: &State) -> Vec<Figure> {

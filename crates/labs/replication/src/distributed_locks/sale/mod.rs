@@ -181,6 +181,11 @@ impl Extension for Sale {
         self.ends[usize::from(who.0)] = Some(end);
     }
 
+    /// Only the user lets a buyer try again.
+    fn reword(&self, _: &State, text: String) -> String {
+        text.replace(", and will retry", ", and gives up")
+    }
+
     fn name(&Order { plot, seat }: &Order) -> String {
         match plot {
             Plot::Alone(who) => format!("{who:?} buys seat {seat}"),

@@ -30,6 +30,7 @@ pub const PLAY: Play = Play {
         values: [(Guard::Nothing as i64, "Only the lock"), (Guard::Reads as i64, "Fencing tokens")],
     }),
     outcome,
+    refusal,
     fault,
     question: "pause",
     tested: crate::distributed_locks::story::TESTED,
@@ -49,16 +50,27 @@ fn fault(script: &mut Script) -> Option<String> {
     }
     script.settle()?;
     let (frame, sale) = extended::<Sale>(script.machine())?;
-    let order = Order { plot: Plot::Pause, seat: sale.free_seat(frame.state)? };
+    let is_free = |seat: &u8| frame.state.seats[usize::from(*seat) - 1].owners.is_empty();
+    let typed = script.typed().and_then(|text| read_seat(text.trim())).filter(is_free);
+    let order = Order { plot: Plot::Pause, seat: typed.or_else(|| sale.free_seat(frame.state))? };
     script.act(&Sale::write(&order))?;
     Some(Sale::name(&order))
+}
+
+fn refusal(machine: &dyn Machine, _: &str) -> Option<String> {
+    let (frame, sale) = extended::<Sale>(machine)?;
+    let why = "One sale runs at a time. Wait until the buyers have finished.";
+    (!sale.is_over(frame.state)).then(|| why.to_owned())
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let (frame, sale) = extended::<Sale>(machine)?;
     let order = sale.order?;
     let outcome = if sale.is_over(frame.state) {
-        let (tone, text) = result(frame.model, frame.state, sale, order);
+        let (tone, mut text) = result(frame.model, frame.state, sale, order);
+        if sale.free_seat(frame.state).is_none() {
+            text += &format!(" All {SEATS} seats are sold. Press “Start again” for new seats.");
+        }
         Outcome::new(tone, &text)
     } else {
         Outcome::pending(&match order.plot {

@@ -36,3 +36,16 @@ fn the_ttl_frees_the_seat_of_a_crashed_buyer() {
     says("", &["buy-crash 7"], "Seat 7 is sold to B. Buyer A crashed");
     says("", &["buy-crash 7", "buy-a 1"], "Seat 1 is sold to A");
 }
+
+#[test]
+fn the_log_promises_no_retry() {
+    let entry = lab_kit::testing::entry::<OneSeat>();
+    let log = lab_kit::presses::pressed(entry, "buy", &["buy-both 4"]).0.log(100);
+    assert!(log.iter().any(|line| line.text == "buyer B does not get the lock, and gives up"));
+    assert!(log.iter().all(|line| !line.text.contains("retry")));
+}
+
+#[test]
+fn the_last_seat_names_the_limit() {
+    says("", &["break"; 10], "All 10 seats are sold. Press “Start again”");
+}

@@ -15,7 +15,7 @@ use lab_kit::view::news::{self, Lasts};
 use lab_kit::view::stage::layout::Places;
 use lab_kit::view::stage::{Node, Shown, draw};
 use widgets::circle::{Circle, Place};
-use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, Tile, arrow, label, spotlight};
+use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, Tile, arrow, cross, label, spotlight};
 use widgets::path::command;
 use widgets::way::Way;
 use widgets::{tag, tag::Tag};
@@ -118,6 +118,7 @@ pub fn crowd(frame: &Frame<'_>, canvas: Canvas, callbacks: &Callbacks) -> Html {
     let picture = tag!(g, class: "detector")
         .children(Dot::ALL.into_iter().zip(paths).map(|(dot, path)| dot.draw(path)))
         .child(messages(frame, &field))
+        .maybe(state.is_cut.then(|| partition(&field, s1)))
         .child(watched(state, s1.centre(), s1.width))
         .maybe(refutation(frame, s1.at(0.5, 0.0)))
         .maybe(false_positive(frame, s1.at(0.5, 0.0)))
@@ -154,6 +155,19 @@ fn messages(frame: &Frame<'_>, field: &Field) -> Tag {
         let colour = if it.kind == Kind::Gossip { colour(it.belief.status) } else { Colour::Lock };
         arrow(field.way(it.from, it.to)).colour(colour)
     }))
+}
+
+/// The broken link between s1 and s2, which stands at the left of s1.
+fn partition(field: &Field, s1: Rect) -> Tag {
+    let s2 = field.place(2);
+    let way = Way::straight(s1.edge(s2), s2);
+    let words = |at: Place, text| label(at, text).size(Size::Small).end().bold().halo();
+    tag!(g, class: "partition")
+        .child(arrow(way.between(0.0, 0.85)).headless().dashed().thick().colour(Colour::Lost))
+        .child(cross(way.at(0.45).0, 13.0))
+        .child(spotlight(Rect::around(s2, 6.0, 6.0), Colour::Lost))
+        .child(words(s2.moved(-10.0, 0.0), "s2"))
+        .child(words(Place::new(s1.x - 3.0, s2.y + 17.0), "partition").colour(Colour::Lost))
 }
 
 /// The name of the method, and what the arrows are.
@@ -202,8 +216,9 @@ fn first(frame: &Frame<'_>, field: &Field, canvas: Canvas) -> Option<Tag> {
     let down =
         if (at.y < centre.y && at.y > 56.0) || at.y > 2.0 * centre.y - 56.0 { -34.0 } else { 34.0 };
     let reach = field.disc.radius - 72.0;
-    let words = Place::new(at.x.max(centre.x - reach).min(centre.x + reach), at.y + down);
-    let ground = Rect::around(words, canvas.pick(164.0, 156.0), 40.0);
+    let wanted = Place::new(at.x.max(centre.x - reach).min(centre.x + reach), at.y + down);
+    let ground = clear_of_s1(Rect::around(wanted, canvas.pick(164.0, 156.0), 40.0), centre);
+    let words = ground.centre();
     let why = if is_ping { "its ping got no ack" } else { "its timeout expired" };
     let mark = tag!(g)
         .maybe(is_ping.then(|| arrow(field.way(by, 1)).dashed().thick().colour(colour)))
@@ -212,6 +227,16 @@ fn first(frame: &Frame<'_>, field: &Field, canvas: Canvas) -> Option<Tag> {
         .child(label(words.moved(0.0, -8.0), format!("s{by} {verb}")).bold().colour(colour))
         .child(label(words.moved(0.0, 9.0), why).colour(colour));
     Some(mark)
+}
+
+/// A box that would cover s1 or its words moves below them.
+fn clear_of_s1(rect: Rect, centre: Place) -> Rect {
+    let s1 = Rect::new(centre.x - 58.0, centre.y - 78.0, 116.0, 112.0);
+    let is_clear = rect.right() <= s1.x
+        || rect.x >= s1.right()
+        || rect.bottom() <= s1.y
+        || rect.y >= s1.bottom();
+    if is_clear { rect } else { Rect { y: s1.bottom(), ..rect } }
 }
 
 /// How many servers believe what, each number beside its kind of dot.
@@ -275,4 +300,18 @@ fn timer(frame: &Frame<'_>, canvas: Canvas) -> Option<Tag> {
         canvas.pick(track.at(1.0, 1.0).moved(0.0, 14.0), track.at(1.0, 0.0).moved(0.0, -12.0));
     let limit = label(limit, ["timeout ", &seconds(lab, silence.limit)].concat()).note().end();
     Some(silence.draw(track).child(words.colour(silence.colour())).child(limit))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_words_about_s2_do_not_cover_the_answer_of_s1() {
+        let centre = Place::new(226.0, 198.0);
+        let above_s2 = Rect::around(centre.moved(-74.0, -40.0), 164.0, 40.0);
+        assert!(clear_of_s1(above_s2, centre).y > centre.y + 30.0);
+        let far = Rect::around(centre.moved(0.0, -120.0), 164.0, 40.0);
+        assert_eq!(clear_of_s1(far, centre), far);
+    }
 }

@@ -14,9 +14,9 @@ pub(super) use play::PLAY;
 
 use super::messages::{Action, CLIENT, Event, Fact, Message, Node};
 use super::model::{Coordinator, Phase, ReplicatedStore, State};
-use super::properties::{self, RETURNED};
+use super::properties::{self, FRESH, READABLE, RETURNED, WRITABLE};
 use super::version::Siblings;
-use kernel::{Class, Cx, Law, Model, NodeStatus, Place, Said, Search, Span, nested};
+use kernel::{Class, Cx, Figure, Law, Model, NodeStatus, Place, Said, Search, Span, nested};
 use lab_kit::Lab;
 use lab_kit::check::seen;
 use lab_kit::play::Driver;
@@ -320,6 +320,14 @@ impl Model for Register {
         fact.about().said(words::fact(fact))
     }
 
+    fn reword(&self, session: &Session, text: String) -> String {
+        session.reword(&text).unwrap_or(text)
+    }
+
+    fn figures(&self, session: &Session) -> Vec<Figure> {
+        self.0.figures(&session.store)
+    }
+
     fn name_event(&self, event: &Event) -> String {
         match event {
             Event::Arrive { from, to, .. } => format!("{}: {from} to {to}", self.caption(event)),
@@ -362,6 +370,28 @@ impl Driver for Register {
             long_tail: false,
             ..ReplicatedStore::build(params, None)?
         }))
+    }
+
+    fn warning(&self, session: &Session, law: &str) -> Option<String> {
+        let (ReplicatedStore { r, w, n, .. }, mut running) =
+            (&self.0, self.running(&session.store));
+        let count = running.len();
+        running.retain(|at| version(session.store.copy(*at)) < session.acknowledged);
+        let (kind, letter, needed) = match law {
+            READABLE => ("read", 'R', r),
+            WRITABLE => ("write", 'W', w),
+            FRESH if running.len() >= usize::from(*r) => {
+                let (latest, behind) =
+                    (session.written(session.acknowledged), words::names(&running));
+                return Some(format!(
+                    "At risk: {latest} has not reached {behind}, and a read needs only R = {r}"
+                ));
+            }
+            _ => return None,
+        };
+        (count < usize::from(*needed)).then(|| {
+            format!("No {kind} quorum: {letter} = {needed}, with {count} of {n} replicas up")
+        })
     }
 
     fn summary(&self, session: &Session) -> String {

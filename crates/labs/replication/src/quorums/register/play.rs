@@ -2,9 +2,10 @@
 
 use super::words::names;
 use super::{End, Order, Register, Request, Session, VALUE_MAX};
+use crate::quorums::messages::Fact;
 use crate::quorums::model::ReplicatedStore;
 use kernel::{Machine, Model, Tone};
-use lab_kit::play::{AnyDriver, Field, Outcome, Play, Script, Typed, frame};
+use lab_kit::play::{AnyDriver, Field, Outcome, Play, Script, Typed, facts, frame};
 
 pub const PLAY: Play = Play {
     preset: "put-get",
@@ -20,7 +21,9 @@ pub const PLAY: Play = Play {
         buttons: &[("Put x", put)],
     }],
     outcome,
+    refusal,
     fault,
+    repair: "restart |heal ",
     question: "stale",
     tested: crate::quorums::story::TESTED,
     ..Play::NONE
@@ -40,13 +43,27 @@ fn fault(script: &mut Script) -> Option<String> {
     script.settle()?;
     let frame = script.frame::<Register>()?;
     let (register, session) = (frame.model, frame.state);
-    let victims = register.victims(&session.store);
-    session.store.next_letter().filter(|_| !victims.is_empty())?;
+    let (running, needed) = (register.running(&session.store).len(), usize::from(register.0.w));
+    // A put that the client refuses reaches no replica.
+    session.store.next_letter().filter(|_| running >= needed)?;
     // Only a new value tells a fresh read from a stale one.
-    let value = session.values.last().map_or(5, |last| (last + 1) % (VALUE_MAX + 1));
+    let last = session.values.last();
+    let typed =
+        script.typed().and_then(|text| text.trim().parse().ok()).filter(|it| last != Some(it));
+    let value = typed.unwrap_or_else(|| last.map_or(5, |last| (last + 1) % (VALUE_MAX + 1)));
+    let victims = names(&register.victims(&session.store));
+    // Where the put needs every replica, it times out, and no get follows.
+    let then = if running > needed { ", then get x" } else { "" };
     let action = register.write_action(&Order::Miss(value));
     script.act(&action)?;
-    Some(format!("Let {} miss x = {value}, then get x", names(&victims)))
+    Some(format!("Let {victims} miss x = {value}{then}"))
+}
+
+fn refusal(machine: &dyn Machine, _: &str) -> Option<String> {
+    frame::<Register>(machine)?.state.store.request.as_ref()?;
+    Some(
+        "The client sends one request at a time. Wait until the open request has ended.".to_owned(),
+    )
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
@@ -61,14 +78,26 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
             format!("Replica {at} {what}. Put or get x to see which replicas form the quorum.");
         return Some(Outcome::new(tone, &text));
     }
+    let mut of_latest = facts(&frame).take_while(|fact| !matches!(fact, Fact::Asked { .. }));
+    let went_back = of_latest.any(|fact| matches!(fact, Fact::WentBack { .. }));
     Some(match (&session.get, &session.put) {
+        (Some(Request { end: End::Done(version), .. }), _)
+            if went_back && *version >= session.acknowledged =>
+        {
+            let text = format!(
+                "The get returned {}, which is older than the result of the get before it. \
+                 A put that timed out has reached only some replicas.",
+                session.written(*version)
+            );
+            Outcome::new(Tone::Lost, &text).marking("Get x")
+        }
         (Some(get), _) => of_get(store, session, get).marking("Get x"),
-        (_, Some((value, put))) => of_put(store, *value, put).marking("Put x"),
+        (_, Some((value, put))) => of_put(store, session, *value, put).marking("Put x"),
         _ => return None,
     })
 }
 
-fn of_put(store: &ReplicatedStore, value: u16, put: &Request) -> Outcome {
+fn of_put(store: &ReplicatedStore, session: &Session, value: u16, put: &Request) -> Outcome {
     let (w, quorum) = (store.w, names(&Vec::from_iter(put.replicas())));
     let (tone, text) = match put.end {
         End::Open => {
@@ -83,7 +112,9 @@ fn of_put(store: &ReplicatedStore, value: u16, put: &Request) -> Outcome {
         ),
         End::Refused(reached) => (
             Tone::Lost,
-            format!("is refused: a write needs W = {w} replicas, and the client reaches {reached}"),
+            format!(
+                "is refused: a write needs W = {w} replicas, and the client reaches {reached}. Restart a replica"
+            ),
         ),
         End::TimedOut => (
             Tone::Lost,
@@ -94,7 +125,10 @@ fn of_put(store: &ReplicatedStore, value: u16, put: &Request) -> Outcome {
         ),
         End::Unsent => (
             Tone::Wait,
-            "was not sent: this run is full. Choose a preset to start a new run".to_owned(),
+            format!(
+                "was not sent: a run has room for {} puts. Press “Start again”",
+                session.values.len()
+            ),
         ),
     };
     Outcome::new(tone, &format!("The put of x = {value} {text}."))
@@ -106,7 +140,9 @@ fn of_get(store: &ReplicatedStore, session: &Session, get: &Request) -> Outcome 
         End::Open => return Outcome::pending("The client asks the replicas for x."),
         End::Done(version) => return of_result(store, session, get, version),
         End::Refused(reached) => {
-            format!("is refused: a read needs R = {r} replicas, and the client reaches {reached}")
+            format!(
+                "is refused: a read needs R = {r} replicas, and the client reaches {reached}. Restart a replica"
+            )
         }
         End::TimedOut | End::Unsent => {
             format!("timed out: a read needs R = {r} replicas, and too few replied")

@@ -1,7 +1,10 @@
 //! The sentences after puts, gets and faults.
 
 use crate::quorums::ReplicatedStore;
-use lab_kit::presses::sentence;
+use crate::quorums::properties::{FRESH, READABLE};
+use lab_kit::play::history;
+use lab_kit::presses::{pressed, sentence};
+use lab_kit::testing::entry;
 
 #[track_caller]
 fn says(params: &str, actions: &[&str], words: &str) {
@@ -36,16 +39,42 @@ fn a_request_fails_without_its_quorum() {
 
 #[test]
 fn a_full_run_says_so() {
-    says("", &["put 1"; 25], "was not sent");
+    says("", &["put 1"; 25], "was not sent: a run has room for 24 puts. Press “Start again”");
 }
 
 #[test]
-fn the_log_speaks_of_versions_and_not_of_a_cart() {
-    let run = lab_kit::presses::pressed(
-        lab_kit::testing::entry::<ReplicatedStore>(),
-        "put-get&r=1",
-        &["put 5", "miss 6"],
-    )
-    .0;
-    assert!(run.log(100).iter().all(|line| !line.text.contains("CAR")));
+fn the_log_has_the_values_of_the_user() {
+    let (run, _) = pressed(entry::<ReplicatedStore>(), "put-get&r=1", &["put 42", "miss 6"]);
+    let log = Vec::from_iter(run.log(100).into_iter().map(|line| line.text)).join("\n");
+    assert!(log.contains("s1 stored x = 42") && log.contains("“x = 6” from the client"), "{log}");
+    assert!(!log.contains("CAR") && !log.contains("version"), "{log}");
+}
+
+#[test]
+fn the_fault_is_replayed_under_any_quorums() {
+    let entry = entry::<ReplicatedStore>();
+    let (run, _) = pressed(entry, "put-get", &["put 42", "get", "break"]);
+    let presses = history::presses(entry, &*run.machine_at(0), &run.recipe().inputs);
+    for n in 2..=5 {
+        for (w, r) in (1..=n).flat_map(|w| (1..=n).map(move |r| (w, r))) {
+            let scene = format!("put-get&n={n}&w={w}&r={r}");
+            let mut run = entry.run(&scene).unwrap();
+            assert!(history::replay(entry, &mut run, &presses).left_out.is_empty(), "{scene}");
+            entry.play.finish(entry, &mut run);
+            let text = (entry.play.outcome)(run.machine()).unwrap().text;
+            assert!(text.contains("x = 43"), "{scene}: {text}");
+            assert_eq!(text.starts_with("Stale"), r + w <= n, "{scene}: {text}");
+        }
+    }
+}
+
+#[test]
+fn a_run_by_hand_has_figures_and_warnings() {
+    let entry = entry::<ReplicatedStore>();
+    let (run, _) = pressed(entry, "put-get&r=1", &["put 5", "miss 6"]);
+    assert!(run.machine().figures().iter().any(|it| it.key == "stale" && it.value == Some(1.0)));
+    let (run, _) = pressed(entry, "put-get&r=1", &["crash 3", "put 5", "restart 3"]);
+    assert!(entry.warning(run.machine(), FRESH).unwrap().contains("x = 5 has not reached s3"));
+    let (run, _) = pressed(entry, "put-get", &["crash 1", "crash 2"]);
+    assert!(entry.warning(run.machine(), READABLE).unwrap().starts_with("No read quorum"));
 }

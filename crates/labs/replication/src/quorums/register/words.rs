@@ -8,9 +8,17 @@ impl Session {
     pub(super) fn written(&self, version: u8) -> String {
         self.value(version).map_or("no value".to_owned(), |value| format!("x = {value}"))
     }
+
+    /// The words with the value of the version that they name, if they name one by its number.
+    pub(super) fn reword(&self, words: &str) -> Option<String> {
+        let (before, rest) = words.split_once("version ")?;
+        let after = rest.trim_start_matches(|sign: char| sign.is_ascii_digit());
+        let value = self.value(rest.strip_suffix(after)?.parse().ok()?)?;
+        Some(format!("{before}x = {value}{after}"))
+    }
 }
 
-/// A version by its number. The log has no state, so it cannot name the value.
+/// A version by its number. Facts and messages have no value, so [`Session::reword`] puts it in this place.
 pub(super) fn numbered(version: u8) -> String {
     if version == 0 { "no value".to_owned() } else { format!("version {version}") }
 }
@@ -38,6 +46,7 @@ pub(super) fn fact(fact: &Fact) -> String {
     let (at, verb, versions) = match fact {
         Fact::Wrote { at, versions } => (at, "began to write", versions),
         Fact::Stored { at, versions } => (at, "stored", versions),
+        Fact::Ignored { at, versions } => (at, "has a later copy, and ignored", versions),
         Fact::Acknowledged { at, versions } => (at, "has a write quorum for", versions),
         Fact::Replied { at, versions } => (at, "replied with", versions),
         Fact::Returned { at, versions, .. } => (at, "has a read quorum, and returns", versions),

@@ -1,20 +1,22 @@
 //! The run that *Play* opens on: only the user writes, and each write has the user's own text.
 
+pub(super) mod names;
 mod play;
 mod sentence;
 #[cfg(test)]
 mod tests;
 
 use super::log::Write;
-use super::messages::{Action, Event, Fact};
+use super::messages::Fact;
 use super::model::{Failover, Role, Server, State};
-use kernel::{Cx, Model, Span};
-use lab_kit::play::Extension;
+use super::rules::Step;
 
 pub(super) use play::PLAY;
 
 /// The label of the entry that the picture marks as the user's.
 pub(super) const YOURS: &str = "Your latest write in the leader’s log";
+/// How a write begins in a link. Its text follows.
+pub(super) const WRITE: &str = "write:";
 /// A longer text has no room in an entry of a log.
 const TEXT_MAX: usize = 8;
 /// Under some parameters the servers never agree. After so many terms or events, the user sees how they stand.
@@ -48,19 +50,11 @@ enum Cause {
     Write(Write),
     /// A write with this text found no leader.
     Refused(String),
-    /// A fault or its end, in words.
+    /// A fault or its end, in words. The fingerprints of links cover these words.
     Change(String),
 }
 
-/// What the user does.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Request {
-    Write(String),
-    /// A restart with a text of its own, so that only this run has it among its first buttons.
-    Revive(u8),
-}
-
-fn fits(text: &str) -> bool {
+pub(super) fn fits(text: &str) -> bool {
     !text.trim().is_empty() && text.chars().count() <= TEXT_MAX && !text.contains(char::is_control)
 }
 
@@ -97,10 +91,10 @@ impl Client {
         if let Cause::Refused(text) = &self.news.as_ref()?.cause { Some(text) } else { None }
     }
 
-    /// The characters of the longest text.
+    /// The latest texts, which include all that the picture shows.
     #[cfg(feature = "view")]
-    pub fn longest(&self) -> usize {
-        self.texts.iter().map(|it| it.chars().count()).max().unwrap_or(0)
+    pub fn latest(&self) -> Vec<&str> {
+        self.texts.iter().rev().take(12).map(String::as_str).chain(self.refused()).collect()
     }
 
     fn begin(&mut self, model: &Failover, state: &State, cause: Cause) {
@@ -116,116 +110,70 @@ impl Client {
     }
 }
 
-impl Extension for Client {
-    type Lab = Failover;
-    type Action = Request;
-
-    fn build(params: &[i64]) -> Result<Failover, String> {
-        Ok(Failover {
-            lifetime: Span::ZERO,
-            every: Span::ZERO,
-            elections: 0,
-            ..Failover::read(params)
-        })
-    }
-
-    fn actions(&self, _: &Failover, state: &State, out: &mut Vec<Request>) {
-        out.extend(state.which(|it| it.role == Role::Down).next().map(Request::Revive));
-    }
-
-    /// Each write needs a text.
-    fn keeps(action: &Action) -> bool {
-        !matches!(action, Action::Write { .. })
-    }
-
-    fn accepts(&self, _: &Failover, state: &State, request: &Request) -> bool {
-        match request {
-            Request::Write(text) => fits(text),
-            Request::Revive(server) => {
-                state.which(|it| it.role == Role::Down).any(|at| at == *server)
-            }
+impl Step<'_, '_> {
+    /// Gives the user's write to the newest leader.
+    pub fn write_text(&mut self, value: String) {
+        if let (Some(server), Some(client)) = (self.state.leader(), self.state.client.get_mut()) {
+            client.texts.push(value);
+            self.write(server);
+        } else {
+            self.state.refused.0 += 1;
+            self.cx.tell(Fact::Unsent { value });
         }
     }
+}
 
-    fn on_action(
-        &mut self,
-        model: &Failover,
-        state: &mut State,
-        request: Request,
-        cx: &mut Cx<'_, Failover>,
-    ) {
-        match (request, state.leader()) {
-            (Request::Revive(server), _) => model.on_action(state, Action::Restart { server }, cx),
-            (Request::Write(text), Some(server)) => {
-                self.texts.push(text);
-                model.on_action(state, Action::Write { server }, cx);
-            }
-            (Request::Write(text), None) => {
-                cx.tell(Fact::Refused);
-                self.begin(model, state, Cause::Refused(text));
-            }
-        }
+/// Changes the user's notes, in a run by hand.
+fn note(state: &mut State, change: impl FnOnce(&mut Client, &State)) {
+    let mut client = std::mem::take(&mut state.client);
+    if let Some(client) = client.get_mut() {
+        change(client, state);
     }
+    state.client = client;
+}
 
-    fn on_event(
-        &mut self,
-        model: &Failover,
-        state: &mut State,
-        event: Event,
-        cx: &mut Cx<'_, Failover>,
-    ) {
-        model.on_event(state, event, cx);
-        if let Some(news) = self.news.as_mut().filter(|it| !it.is_over) {
+/// Decides after an event whether the latest press has its outcome.
+pub(super) fn count_event(model: &Failover, state: &mut State) {
+    note(state, |client, state| {
+        if let Some(news) = client.news.as_mut().filter(|it| !it.is_over) {
             news.events += 1;
             news.is_over = is_stable(model, state)
                 || news.events >= EVENTS_MAX
                 || highest_term(state) > news.term + TERMS_MAX;
         }
-    }
+    });
+}
 
-    fn observe(&mut self, model: &Failover, state: &State, fact: &Fact) {
-        match (fact, &mut self.news) {
-            (Fact::Took { write, .. }, _) => self.begin(model, state, Cause::Write(*write)),
-            (
-                Fact::Crashed { .. }
-                | Fact::Restarted { .. }
-                | Fact::Disconnected { .. }
-                | Fact::Reconnected { .. },
-                _,
-            ) => self.begin(model, state, Cause::Change(fact.words())),
-            (Fact::Discarded { server, write }, Some(news)) => {
-                news.discarded = Some((*server, *write));
+/// Takes note of a step's facts.
+pub(super) fn observe(model: &Failover, state: &mut State, facts: &[Fact]) {
+    note(state, |client, state| {
+        for fact in facts {
+            match (fact, &mut client.news) {
+                (Fact::Took { write, .. }, _) => client.begin(model, state, Cause::Write(*write)),
+                (Fact::Unsent { value }, _) => {
+                    client.begin(model, state, Cause::Refused(value.clone()))
+                }
+                _ if is_press(fact) => client.begin(model, state, Cause::Change(fact.words())),
+                (Fact::Discarded { server, write }, Some(news)) => {
+                    news.discarded = Some((*server, *write));
+                }
+                (Fact::Missing { write }, Some(news)) => news.lost = news.lost.max(Some(*write)),
+                _ => {}
             }
-            (Fact::Missing { write }, Some(news)) => news.lost = news.lost.max(Some(*write)),
-            _ => {}
         }
-    }
+    });
+}
 
-    fn name(request: &Request) -> String {
-        match request {
-            Request::Write(text) => format!("Write “{text}”"),
-            Request::Revive(server) => Action::Restart { server: *server }.words(),
-        }
-    }
-
-    fn write(request: &Request) -> String {
-        match request {
-            Request::Write(text) => ["write:", text].concat(),
-            Request::Revive(server) => format!("revive {server}"),
-        }
-    }
-
-    fn read(text: &str) -> Option<Request> {
-        let write = text.strip_prefix("write:").map(|it| Request::Write(it.to_owned()));
-        write.or_else(|| text.strip_prefix("revive ")?.parse().ok().map(Request::Revive))
-    }
-
-    #[cfg(feature = "view")]
-    fn stage(
-        &self,
-        frame: &kernel::Frame<'_, Failover>,
-        scene: &lab_kit::view::Scene,
-    ) -> yew::Html {
-        super::view::picture(frame, scene, super::view::Names(Some(self)))
-    }
+/// Whether a fact tells of a user action.
+fn is_press(fact: &Fact) -> bool {
+    use Fact::{Crashed, Disconnected, Reconnected, Restarted, Took, Unsent};
+    matches!(
+        fact,
+        Took { .. }
+            | Unsent { .. }
+            | Crashed { .. }
+            | Restarted { .. }
+            | Disconnected { .. }
+            | Reconnected { .. }
+    )
 }

@@ -1,10 +1,10 @@
 //! The three steps of *Play*: write, crash the leader during a write, and ask whether a failover can lose one.
 
-use super::{Client, Request, TEXT_MAX, fits, sentence};
+use super::{TEXT_MAX, WRITE, fits, sentence};
 use crate::raft_election::messages::Action;
 use crate::raft_election::model::{Failover, Role, State};
 use kernel::Machine;
-use lab_kit::play::{AnyDriver, Extended, Extension, Field, Play, Script, Typed, extended};
+use lab_kit::play::{Field, Play, Script, Typed, frame};
 
 const EXAMPLE: &str = "x=5";
 
@@ -13,8 +13,7 @@ pub const PLAY: Play = Play {
     script: Some("takeover"),
     param: "timeout",
     by_hand_params: &["mistake", "servers", "timeout", "jitter", "latency", "heartbeat"],
-    driver: Some(AnyDriver::of::<Extended<Client>>()),
-    buttons: &["revive |write "],
+    buttons: &["write "],
     fields: &[Field {
         label: "Your write",
         example: EXAMPLE,
@@ -23,7 +22,9 @@ pub const PLAY: Play = Play {
     }],
     outcome: sentence::outcome,
     is_idle: Some(is_idle),
+    refusal,
     fault,
+    repair: "restart |reconnect ",
     question: "lost",
     tested: crate::raft_election::story::TESTED,
     ..Play::NONE
@@ -31,12 +32,27 @@ pub const PLAY: Play = Play {
 
 fn write(text: &str) -> Result<String, String> {
     fits(text)
-        .then(|| Client::write(&Request::Write(text.to_owned())))
+        .then(|| [WRITE, text].concat())
         .ok_or_else(|| format!("Type 1 to {TEXT_MAX} characters, such as {EXAMPLE}."))
 }
 
 fn is_idle(machine: &dyn Machine) -> bool {
-    extended::<Client>(machine).is_some_and(|(_, it)| it.news.as_ref().is_none_or(|it| it.is_over))
+    let client = frame::<Failover>(machine).and_then(|it| it.state.client.get());
+    client.is_some_and(|it| it.news.as_ref().is_none_or(|it| it.is_over))
+}
+
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let why = match action.strip_prefix(WRITE) {
+        Some(text) if frame::<Failover>(machine)?.model.by_hand => return write(text).err(),
+        Some(_) => {
+            "This run makes its own writes. To write your text, choose the preset “Three servers, by hand”."
+        }
+        None if action.starts_with("write ") => {
+            "Only a leader takes a write. Wait for the election, or restart a crashed server."
+        }
+        None => return None,
+    };
+    Some(why.to_owned())
 }
 
 /// The crash comes after one write and during another, so that the two can be compared.
@@ -45,13 +61,15 @@ fn fault(script: &mut Script) -> Option<String> {
         return script.inject(plain_fault);
     }
     script.settle()?;
-    if extended::<Client>(script.machine())?.1.texts.is_empty() {
+    if script.frame::<Failover>()?.state.client.get()?.texts.is_empty() {
         script.act(&write(EXAMPLE).ok()?)?;
         script.settle()?;
     }
-    let (frame, client) = extended::<Client>(script.machine())?;
-    let server = frame.state.leader()?;
-    let text = (1..).map(|value| format!("y={value}")).find(|it| !client.texts.contains(it))?;
+    let state = script.frame::<Failover>()?.state;
+    let (server, client) = (state.leader()?, state.client.get()?);
+    let typed = script.typed().map(|text| text.trim().to_owned());
+    let mut texts = typed.into_iter().chain((1..).map(|value| format!("y={value}")));
+    let text = texts.find(|it| !client.texts.contains(it))?;
     script.act(&write(&text).ok()?)?;
     script.act(&Action::Crash { server }.text())?;
     Some(format!("Crash the leader while it writes {text}"))

@@ -1,19 +1,23 @@
 //! What has become of the user's latest write, in a sentence.
 
-use super::{Cause, Client, News, YOURS};
+use super::{Cause, Client, News, YOURS, is_press};
 use crate::raft_election::log::{Fate, Write};
+use crate::raft_election::messages::{Action, Fact};
 use crate::raft_election::model::{Failover, Mistake, Role, State};
 use kernel::{Machine, Tone};
 use lab_kit::measure::numbers::list;
-use lab_kit::play::{Outcome, extended};
+use lab_kit::play::{Outcome, facts, frame};
 
 pub fn outcome(machine: &dyn Machine) -> Option<Outcome> {
-    let (frame, client) = extended::<Client>(machine)?;
+    let frame = frame::<Failover>(machine)?;
+    let client = frame.state.client.get()?;
     let news = client.news.as_ref()?;
     let run = Run { model: frame.model, state: frame.state, client, news };
     let (tone, text) = match (&news.cause, news.lost) {
         (Cause::Refused(text), _) => {
-            let why = run.shortage().unwrap_or_default();
+            let elected =
+                frame.state.leader().map(|at| format!(" Now s{at} leads, so you can write again."));
+            let why = run.shortage().or(elected).unwrap_or_default();
             (Tone::Lost, format!("Your write “{text}” failed, because it found no leader.{why}"))
         }
         (_, Some(write)) => (Tone::Lost, run.loss(write)),
@@ -29,6 +33,11 @@ pub fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         }
         (Cause::Write(write), _) => run.after_write(*write),
         (Cause::Change(change), _) => run.after_change(change),
+    };
+    let mut effects = facts(&frame).take_while(|fact| !is_press(fact));
+    let (tone, text) = match effects.find(|fact| matches!(fact, Fact::Rival { .. })) {
+        Some(rival) => (Tone::Lost, format!("{text} Without votes, {}.", rival.words())),
+        None => (tone, text),
     };
     let outcome = Outcome { is_final: news.is_over, ..Outcome::new(tone, &text) };
     Some(if tone == Tone::Lost { outcome } else { outcome.marking(YOURS) })
@@ -72,9 +81,17 @@ impl Run<'_> {
         let (present, needed, all) =
             (self.state.present(), self.model.majority(), self.model.servers);
         let verb = if present == 1 { "is" } else { "are" };
-        (present < needed).then(|| {
-            format!(" Raft needs a majority, {needed} of {all} servers, but {present} {verb} left.")
-        })
+        if present >= needed {
+            return None;
+        }
+        let down =
+            self.state.which(|it| it.role == Role::Down).map(|server| Action::Restart { server });
+        let apart =
+            self.state.which(|it| !it.is_connected).map(|server| Action::Reconnect { server });
+        let repair = down.chain(apart).next()?.words();
+        Some(format!(
+            " Raft needs a majority, {needed} of {all} servers, but {present} {verb} left. Press “{repair}”."
+        ))
     }
 
     fn loss(&self, write: Write) -> String {

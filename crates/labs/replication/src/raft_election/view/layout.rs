@@ -31,7 +31,7 @@ pub struct Layout {
 
 impl Layout {
     /// On a phone, entries with the user's texts take some room from the links.
-    pub fn of(canvas: Canvas, state: &State, names: Names<'_>) -> Layout {
+    pub(super) fn of(canvas: Canvas, state: &State, names: Names<'_>) -> Layout {
         let shift = if names.0.is_some() { 20.0 } else { 0.0 };
         let lengths: Vec<_> =
             state.servers.iter().map(|it| state.writes.back(it.log).count()).collect();
@@ -39,8 +39,7 @@ impl Layout {
             Rect::new(304.0, 118.0, 348.0, 402.0),
             Rect::new(184.0 - shift, 94.0, 146.0 + shift * 1.2, 326.0),
         );
-        let columns =
-            canvas.pick(4, if names.0.is_some_and(|it| it.longest() > 5) { 2 } else { 3 });
+        let columns = canvas.pick(4, if names.any_wider(46.0) { 2 } else { 3 });
         let end = lengths.iter().fold(columns, |longest, length| longest.max(*length)) + 1;
         let name = if canvas.is_wide && lengths.len() <= 5 { Size::Large } else { Size::Normal };
         Layout {

@@ -25,6 +25,8 @@ use yew::Html;
 
 /// So many copies travel between the logs. Further ones stay on the links.
 const COPIES: usize = 24;
+/// The room for a user's text within a sentence or a message: eight Latin letters.
+const NAME_WIDTH: f64 = 72.0;
 
 impl View for Failover {
     const SIGNS: &'static [Sign] =
@@ -34,24 +36,43 @@ impl View for Failover {
     const POSTER: usize = 4;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        picture(frame, scene, Names(None))
+        picture(frame, scene, Names(frame.state.client.get()))
     }
 }
 
 /// What the writes are called: by the user's texts, or else by letters.
 #[derive(Clone, Copy)]
-pub(super) struct Names<'a>(pub Option<&'a Client>);
+struct Names<'a>(Option<&'a Client>);
 
 impl Names<'_> {
+    /// A write's name within a sentence.
     fn of(self, write: Write) -> String {
+        self.within(write, NAME_WIDTH)
+    }
+
+    /// The same in small bold letters within a width.
+    fn within(self, write: Write, width: f64) -> String {
         match self.0 {
-            Some(client) if write != EMPTY => client.text(write).to_owned(),
+            Some(client) if write != EMPTY => self.shortened(client.text(write), width),
             _ => write.to_string(),
         }
     }
+
+    fn shortened(self, text: &str, width: f64) -> String {
+        small(text).abbreviated(&self.0.map(Client::latest).unwrap_or_default(), width)
+    }
+
+    /// Whether one of the user's latest texts is wider than this.
+    fn any_wider(self, width: f64) -> bool {
+        self.0.is_some_and(|it| it.latest().into_iter().any(|text| small(text).width() > width))
+    }
 }
 
-pub(super) fn picture(frame: &Frame<'_, Failover>, scene: &Scene, names: Names<'_>) -> Html {
+fn small(text: &str) -> Label {
+    label(Place::new(0.0, 0.0), text).size(Size::Small).bold()
+}
+
+fn picture(frame: &Frame<'_, Failover>, scene: &Scene, names: Names<'_>) -> Html {
     let Frame { model, state, .. } = *frame;
     let layout = Layout::of(Canvas::of(scene.width), state, names);
     let (mut shown, mut places) = (shown(frame, &layout, names), layout.places());
@@ -88,9 +109,7 @@ pub(super) fn picture(frame: &Frame<'_, Failover>, scene: &Scene, names: Names<'
 fn shown(frame: &Frame<'_, Failover>, layout: &Layout, names: Names<'_>) -> Shown {
     let mut shown = Shown::of(frame);
     shown.timers.clear();
-    if names.0.is_some() {
-        rename(frame, &mut shown, names);
-    }
+    rename(&mut shown, names);
     for message in &mut shown.messages {
         let is_reply = message.text.starts_with("has");
         // Beside the user's wider entries, a phone has no room for words that no server will read.
@@ -110,20 +129,12 @@ fn shown(frame: &Frame<'_, Failover>, layout: &Layout, names: Names<'_>) -> Show
     shown
 }
 
-/// Messages carry the user's texts, and no menu has a write without a text.
-fn rename(frame: &Frame<'_, Failover>, shown: &mut Shown, names: Names<'_>) {
-    for node in &mut shown.nodes {
-        node.menu.retain(|(action, _)| !action.starts_with("write"));
-    }
-    for scheduled in frame.event_queue.iter() {
-        let (verb, log) = match scheduled.event {
-            Event::Arrive { message: Message::Append { log }, .. } => ("append ", log),
-            Event::Arrive { message: Message::Stored { log }, .. } => ("has ", log),
-            _ => continue,
-        };
-        if let Some(message) = shown.messages.iter_mut().find(|it| it.number == scheduled.number())
-        {
-            message.text = [verb, &names.of(log)].concat();
+/// Messages carry the user's texts.
+fn rename(shown: &mut Shown, names: Names<'_>) {
+    for message in &mut shown.messages {
+        let words = names.0.and_then(|client| client.reword(&message.text));
+        if let Some((verb, text)) = words.as_ref().and_then(|it| it.split_once(' ')) {
+            message.text = format!("{verb} {}", names.shortened(text, NAME_WIDTH));
         }
     }
 }
@@ -224,6 +235,7 @@ fn clients(model: &Failover, state: &State, layout: &Layout, names: Names<'_>) -
     let refused = names.0.and_then(Client::refused);
     let first = latest.saturating_sub(slots - u32::from(refused.is_some())) + 1;
     let row = Rect::new(layout.rows.x, area.y + 4.0, layout.rows.width, area.height - 8.0);
+    let room = row.column(0, slots as usize, 4.0).width - 4.0;
     let answer = |write: Write| {
         let is_led = |at| state.writes.has(state.server(at).log, write);
         let (word, colour, fill) = match state.writes.get(write).fate {
@@ -234,10 +246,11 @@ fn clients(model: &Failover, state: &State, layout: &Layout, names: Names<'_>) -
             Fate::Acknowledged => ("acked", Colour::Soft, Fill::Wash),
             Fate::Lost => ("lost!", Colour::Lost, Fill::Solid),
         };
-        Tile::new(names.of(write)).note(word).colour(colour).fill(fill)
+        Tile::new(names.within(write, room)).note(word).colour(colour).fill(fill)
     };
-    let refused =
-        refused.map(|it| Tile::new(it).note("failed").colour(Colour::Lost).fill(Fill::Dashed));
+    let refused = refused.map(|it| {
+        Tile::new(names.shortened(it, room)).note("failed").colour(Colour::Lost).fill(Fill::Dashed)
+    });
     let answers = (first..=latest).map(Write).map(answer).chain(refused).enumerate();
     let name = if names.0.is_some() { "You" } else { "Clients" };
     let words = Place::new(layout.words, area.centre().y);
@@ -308,7 +321,8 @@ fn log(state: &State, layout: &Layout, at: u8, names: Names<'_>) -> Tag {
         let entry = state.writes.get(write);
         let (sign, fill) =
             if entry.fate == Fate::Open { ("", Fill::Dashed) } else { (" ✓", Fill::Solid) };
-        let (cell, name) = (layout.cell(at, index)?, names.of(write));
+        let cell = layout.cell(at, index)?;
+        let name = names.within(write, cell.width - 4.0);
         let signed = [&name, sign].concat();
         let text = Size::Small.fitting(&[&signed], cell.width - 4.0).unwrap_or(&name);
         let tile = Tile::new(text).size(layout.name).fill(fill);
@@ -329,9 +343,10 @@ fn remark(state: &State, layout: &Layout, at: u8, note: Note, names: Names<'_>) 
     let ring = index.and_then(|index| layout.cell(at, index)).map(|it| spotlight(it, colour));
     let gap = lacking.zip(index).filter(|(other, index)| layout.length(*other) < *index);
     let gap = gap.and_then(|(other, index)| {
-        let tile =
-            Tile::new(format!("no {}", names.of(about?))).size(layout.name).colour(Colour::Lost);
-        Some(tile.fill(Fill::Dashed).draw(layout.cell(other, index)?))
+        let cell = layout.cell(other, index)?;
+        let name = names.within(about?, cell.width - 4.0 - small("no ").width());
+        let tile = Tile::new(format!("no {name}")).size(layout.name).colour(Colour::Lost);
+        Some(tile.fill(Fill::Dashed).draw(cell))
     });
     let size = if layout.canvas.is_wide && layout.is_roomy() { Size::Normal } else { Size::Small };
     let words =
@@ -369,4 +384,23 @@ fn ballot(
         Tile::new(text).colour(colour).fill(Fill::Solid).draw(Rect::around(middle, width, 22.0))
     });
     tag!(g).child(line.colour(colour).thick()).maybe(badge)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn wide_letters_fit_their_cell_and_stay_different() {
+        let presses = ["write:東京都一号本店前", "write:東京都二号本店前"];
+        let (run, _) =
+            lab_kit::presses::pressed(lab_kit::testing::entry::<Failover>(), "by-hand", &presses);
+        let state = lab_kit::play::frame::<Failover>(run.machine()).unwrap().state;
+        let names = Names(state.client.get());
+        for width in [920, 360] {
+            let room = Layout::of(Canvas::of(width), state, names).cell(1, 2).unwrap().width - 4.0;
+            let [first, second] = [1, 2].map(|write| names.within(Write(write), room));
+            assert!(first != second && small(&first).width() <= room, "{first}, {second}");
+        }
+    }
 }

@@ -36,7 +36,7 @@ fn news<'a>(frame: &Frame<'a, Failover>, names: Names<'_>) -> impl Iterator<Item
 }
 
 /// A server's latest answer, unless it or the candidate has crashed or timed out since.
-pub fn vote(frame: &Frame<'_, Failover>, voter: u8, names: Names<'_>) -> Option<Vote> {
+pub(super) fn vote(frame: &Frame<'_, Failover>, voter: u8, names: Names<'_>) -> Option<Vote> {
     let mut changed = 0_u8;
     let vote = news(frame, names).find_map(|fact| match *fact {
         Fact::Voted { server, candidate } if server == voter => {
@@ -63,7 +63,7 @@ pub fn is_blind(frame: &Frame<'_, Failover>, candidate: u8) -> bool {
 }
 
 /// The weightiest thing that is true of a server now.
-pub fn note(
+pub(super) fn note(
     frame: &Frame<'_, Failover>,
     at: u8,
     vote: Option<Vote>,

@@ -1,7 +1,9 @@
 //! The marks at single entries: the consistency check, its failure, and what was deleted or lost.
 
-use super::colour_of;
+use super::entries::Writes;
 use super::layout::Layout;
+use super::{WRITE_WIDTH, colour_of};
+use crate::raft_log::log::Command;
 use crate::raft_log::messages::{Event, Fact, Message};
 use crate::raft_log::model::{Mistake, RaftLog};
 use crate::raft_log::outcome::effects;
@@ -9,6 +11,9 @@ use crate::raft_log::state::State;
 use kernel::Frame;
 use widgets::diagram::{Colour, Size, label, spotlight};
 use widgets::{tag, tag::Tag};
+
+/// A command in the room that a mark has for it.
+type Name<'a> = dyn Fn(&Command) -> String + 'a;
 
 /// A ring around one place of a log, with a few words below it.
 struct Mark {
@@ -18,17 +23,23 @@ struct Mark {
 }
 
 /// The mark in a server's log.
-pub(super) fn draw(frame: &Frame<'_, RaftLog>, layout: &Layout, server: u8) -> Option<Tag> {
-    let harm = effects(frame).find_map(|fact| harm(frame.state, fact, server));
+pub(super) fn draw(
+    frame: &Frame<'_, RaftLog>,
+    layout: &Layout,
+    server: u8,
+    writes: &Writes,
+) -> Option<Tag> {
+    let name = |command: &Command| writes.line(&command.to_string(), WRITE_WIDTH);
+    let harm = effects(frame).find_map(|fact| harm(frame.state, fact, server, &name));
     let Mark { index, text, colour } =
-        harm.or_else(|| check(frame, server)).or_else(|| result(frame, server))?;
+        harm.or_else(|| check(frame, server)).or_else(|| result(frame, server, &name))?;
     let cell = layout.cell(server, index)?;
     let words =
         layout.below(cell).map(|at| label(at, text).size(Size::Small).bold().colour(colour));
     Some(tag!(g).child(spotlight(cell.inset(1.5, 1.5), colour)).maybe(words))
 }
 
-fn harm(state: &State, fact: &Fact, id: u8) -> Option<Mark> {
+fn harm(state: &State, fact: &Fact, id: u8, name: &Name) -> Option<Mark> {
     // Of two logs that differ, one that agrees with the leader's is not at fault.
     let entry = |server: u8, index: u32| state.server(server).log.get(index);
     let agrees =
@@ -40,10 +51,10 @@ fn harm(state: &State, fact: &Fact, id: u8) -> Option<Mark> {
             (index - 1, "differs".to_owned())
         }
         Fact::Missing { server, index, command } if *server == id => {
-            (*index, format!("should be {command}"))
+            (*index, format!("should be {}", name(command)))
         }
         Fact::Changed { server, index, old, .. } if *server == id => {
-            (*index, format!("should be {old}"))
+            (*index, format!("should be {}", name(old)))
         }
         _ => return None,
     };
@@ -70,7 +81,7 @@ fn check(frame: &Frame<'_, RaftLog>, server: u8) -> Option<Mark> {
 }
 
 /// What the latest appends have done to a server's log, if they were rejected or have deleted entries.
-fn result(frame: &Frame<'_, RaftLog>, id: u8) -> Option<Mark> {
+fn result(frame: &Frame<'_, RaftLog>, id: u8, name: &Name) -> Option<Mark> {
     let mut has_accepted = false;
     effects(frame).find_map(|fact| {
         let (index, text, colour) = match fact {
@@ -85,10 +96,10 @@ fn result(frame: &Frame<'_, RaftLog>, id: u8) -> Option<Mark> {
                 (*index, format!("✕ not term {wanted}"), Colour::Lost)
             }
             Fact::Replaced { server, entries } if *server == id => {
-                (entries.after + 1, format!("was {}", entries.all[0].command), Colour::Wait)
+                (entries.after + 1, format!("was {}", name(&entries.all[0].command)), Colour::Wait)
             }
             Fact::Truncated { server, entries } if *server == id && !has_accepted => {
-                (entries.after + 1, format!("was {}", entries.all[0].command), Colour::Lost)
+                (entries.after + 1, format!("was {}", name(&entries.all[0].command)), Colour::Lost)
             }
             _ => return None,
         };

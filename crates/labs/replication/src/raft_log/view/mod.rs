@@ -1,5 +1,6 @@
 //! The logs as aligned rows, coloured by term. A line from the leader points at each follower's next index.
 
+mod entries;
 mod headline;
 mod layout;
 mod marks;
@@ -7,16 +8,20 @@ mod marks;
 use super::model::{Mistake, RaftLog};
 use super::outcome::YOURS;
 use super::state::{Progress, Server, State};
+use entries::Writes;
 use kernel::{Frame, Model, Tone};
 use lab_kit::Lab;
 use lab_kit::view::stage::{Shown, draw};
 use lab_kit::view::{Scene, View};
 use layout::{HEADER_Y, LINE, Layout};
 use widgets::circle::Place;
-use widgets::diagram::{Canvas, Colour, Fill, Icon, Label, Rect, Size, Tile, arrow, icon, label};
+use widgets::diagram::{Canvas, Colour, Fill, Icon, Label, Rect, Size, arrow, icon, label};
 use widgets::way::Way;
 use widgets::{tag, tag::Tag};
 use yew::Html;
+
+/// The room for a write within a message or a mark: nine Latin letters.
+const WRITE_WIDTH: f64 = 80.0;
 
 impl View for RaftLog {
     const STYLE: &'static str = include_str!("style.css");
@@ -27,13 +32,14 @@ impl View for RaftLog {
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let Frame { model, state, .. } = *frame;
         let layout = Layout::of(Canvas::of(scene.width), model, state);
+        let writes = Writes::of(state, &layout);
         let row = |id: u8| {
             tag!(g, class: "raft-log-row")
                 .maybe(pointer(state, &layout, id))
                 .child(server(frame, &layout, id))
-                .child(log(state.server(id), &layout, id))
+                .child(entries::log(state.server(id), &layout, id, &writes))
                 .maybe(applied(state.server(id), &layout, id))
-                .maybe(marks::draw(frame, &layout, id))
+                .maybe(marks::draw(frame, &layout, id, &writes))
         };
         let picture = tag!(g)
             .child(heading(frame, &layout))
@@ -42,7 +48,7 @@ impl View for RaftLog {
             .maybe(mistake(model, &layout));
         draw::over(
             picture,
-            shown(frame),
+            shown(frame, &writes),
             layout.places(state),
             model.summary(state),
             &scene.callbacks,
@@ -55,11 +61,16 @@ const fn colour_of(term: u32) -> Colour {
 }
 
 /// Menus and messages. Timers are the subject of the lab on elections.
-fn shown(frame: &Frame<'_, RaftLog>) -> Shown {
+fn shown(frame: &Frame<'_, RaftLog>, writes: &Writes) -> Shown {
     let mut shown = Shown::of(frame);
     shown.timers.clear();
     for message in shown.messages.iter_mut().filter(|message| message.text == "rejected") {
         message.tone = Tone::Lost;
+    }
+    for message in &mut shown.messages {
+        if let Some(write) = message.text.strip_prefix("append ").filter(|it| it.contains('=')) {
+            message.text = ["append ", &writes.line(write, WRITE_WIDTH)].concat();
+        }
     }
     for (node, server) in shown.nodes[1..].iter_mut().zip(&frame.state.servers) {
         node.status = (Tone::Plain, format!("{}, term {}", server.title(), server.term));
@@ -130,41 +141,6 @@ fn server(frame: &Frame<'_, RaftLog>, layout: &Layout, id: u8) -> Tag {
         .maybe((is_tall && !server.is_down()).then(|| line(2.0, commit)))
 }
 
-/// A server's log. An entry is solid once this server knows that it is committed.
-fn log(server: &Server, layout: &Layout, id: u8) -> Tag {
-    let row = layout.row(id);
-    let ticked = |index: u32| {
-        let text = format!("{} ✓", server.log.get(index)?.command);
-        Size::Small.fitting(&[&text], layout.cell(id, index)?.width - 4.0).map(str::to_owned)
-    };
-    let tile = |index: usize| {
-        let (entry, is_committed) = (server.log.get(index as u32)?, index as u32 <= server.commit);
-        let tile = if layout.is_compact() {
-            Tile::new(entry.term.to_string())
-        } else {
-            let text = ticked(index as u32).filter(|_| is_committed);
-            let text = text.unwrap_or_else(|| entry.command.to_string());
-            Tile::new(text).note(format!("term {}", entry.term))
-        };
-        let fill = if is_committed { Fill::Solid } else { Fill::Tint };
-        Some(tile.colour(colour_of(entry.term)).fill(fill))
-    };
-    // A tick without room beside its command stands on the entry's corner.
-    let corner_tick = |index: u32| {
-        let at = layout.cell(id, index)?.at(1.0, 0.0).moved(-7.0, 2.0);
-        let is_needed = index <= server.commit && !layout.is_compact() && ticked(index).is_none();
-        is_needed.then(|| label(at, "✓").size(Size::Small).bold().halo())
-    };
-    let last = server.log.last_index();
-    let end = label(row.centre(), format!("ends at entry {last}")).note().halo();
-    let is_behind = (1..layout.indices.start).contains(&last);
-    layout
-        .columns
-        .row(row.y, row.height, tile)
-        .children(layout.indices.clone().filter_map(corner_tick))
-        .maybe(is_behind.then_some(end))
-}
-
 /// A server's state machine: beside its log. On a phone it stands below, as does the server's term.
 fn applied(server: &Server, layout: &Layout, id: u8) -> Option<Tag> {
     let row = layout.row(id);
@@ -181,11 +157,15 @@ fn applied(server: &Server, layout: &Layout, id: u8) -> Option<Tag> {
             .child(values.within(layout.canvas.width - at.x, 1));
         return (layout.lines > 1).then_some(line);
     }
-    let (values, room) = (&server.applied.0, (row.height / 16.0) as usize);
-    let mut lines: Vec<_> = values.iter().rev().take(room).rev().map(ToString::to_string).collect();
-    if values.len() > room {
-        lines[0].insert_str(0, "… ");
-    }
+    let (values, room) = (Vec::from_iter(server.applied.0.writes()), (row.height / 16.0) as usize);
+    let texts: Vec<_> = values.iter().rev().take(room).rev().map(ToString::to_string).collect();
+    let others = Vec::from_iter(texts.iter().map(String::as_str));
+    let fitted = |(nth, text): (usize, &&str)| {
+        let (more, width) =
+            if nth == 0 && values.len() > room { ("… ", 62.0) } else { ("", 86.0) };
+        [more, &label(row.centre(), *text).mono().abbreviated(&others, width)].concat()
+    };
+    let lines = Vec::from_iter(others.iter().enumerate().map(fitted));
     let top = row.at(1.0, 0.5).moved(16.0, -8.0 * (lines.len().max(1) - 1) as f64);
     let line = |(nth, text): (u8, String)| {
         label(top.moved(0.0, 16.0 * f64::from(nth)), text).start().mono().bold().within(86.0, 1)

@@ -6,18 +6,13 @@ mod tests;
 
 pub(super) use play::PLAY;
 
-use super::messages::{Action, Event, Fact};
+use super::messages::{Action, Fact};
 use super::model::{Coordination, Cx, Input, State};
-use kernel::{Model, NodeStatus, Span};
-use lab_kit::Lab;
-use lab_kit::play::Extension;
+use kernel::NodeStatus;
+use lab_kit::play::ByHand;
 
 /// So many brokers have room for their names on a phone.
 const BROKERS: u8 = 4;
-
-/// The user adds a broker.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Join;
 
 /// What the user did to a broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -45,6 +40,22 @@ pub(super) struct Joining {
 }
 
 impl Joining {
+    /// The menu that links index.
+    pub fn actions(&self, state: &State, out: &mut Vec<Action>) {
+        out.extend(self.next(state).map(|_| Action::Join));
+        out.extend(
+            state
+                .running()
+                .flat_map(|(broker, _)| [Action::Crash { broker }, Action::Pause { broker }]),
+        );
+    }
+
+    /// Only a broker that has been added can restart.
+    pub fn restarts(&self, state: &State) -> impl Iterator<Item = Action> {
+        let added = (1..=self.added).zip(&state.brokers);
+        added.filter(|(_, on)| on.may_restart()).map(|(broker, _)| Action::Restart { broker })
+    }
+
     /// A new broker, or else a crashed one.
     fn next(&self, state: &State) -> Option<u8> {
         let mut order = (self.added + 1..=BROKERS).chain(1..=self.added);
@@ -62,76 +73,62 @@ fn znode(state: &State, broker: u8) -> Option<u32> {
     state.tree.line.iter().find(|it| it.broker == broker).map(|it| it.number)
 }
 
-impl Extension for Joining {
-    type Lab = Coordination;
-    type Action = Join;
-
-    fn build(params: &[i64]) -> Result<Coordination, String> {
-        let model = Coordination::build(params, None)?;
-        let (brokers, named) = (BROKERS, true);
-        Ok(Coordination { brokers, named, partitions: 0, crash_after: 0, back_after: 0, ..model })
+/// The parameters of a run by hand.
+pub(super) fn cluster(model: Coordination) -> Coordination {
+    Coordination {
+        brokers: BROKERS,
+        named: true,
+        partitions: 0,
+        crash_after: 0,
+        back_after: 0,
+        ..model
     }
+}
 
-    /// A broker is down until the user adds it, so that no property expects it among the members.
-    fn start(model: &Coordination) -> (State, Vec<(Span, Event)>) {
-        let (mut state, _) = model.start();
-        state.brokers.iter_mut().for_each(|on| on.node_status = NodeStatus::Down);
-        (state, Vec::new())
+/// A broker is down until the user adds it, so that no property expects it among the members.
+pub(super) fn emptied(mut state: State) -> State {
+    state.brokers.iter_mut().for_each(|on| on.node_status = NodeStatus::Down);
+    state.joining = ByHand::new(Joining::default());
+    state
+}
+
+/// Changes the notes, in a run by hand.
+fn update(state: &mut State, change: impl FnOnce(&mut Joining, &State)) {
+    let mut joining = std::mem::take(&mut state.joining);
+    if let Some(joining) = joining.get_mut() {
+        change(joining, state);
     }
+    state.joining = joining;
+}
 
-    fn actions(&self, _: &Coordination, state: &State, out: &mut Vec<Join>) {
-        out.extend(self.next(state).map(|_| Join));
+/// Adds a new broker, or else restarts a crashed one.
+pub(super) fn join(model: &Coordination, state: &mut State, cx: &mut Cx) {
+    let Some(joining) = state.joining.get() else { return };
+    let Some(broker) = joining.next(state) else { return };
+    if broker <= joining.added {
+        return model.act(state, Action::Restart { broker }, cx);
     }
+    state.on(broker).node_status = NodeStatus::Up;
+    model.receive(state, broker, Input::Join, cx);
+    update(state, |joining, state| joining.note(state, broker, Change::Joined, false));
+}
 
-    fn keeps(action: &Action) -> bool {
-        matches!(action, Action::Crash { .. } | Action::Pause { .. })
-    }
-
-    fn accepts(&self, _: &Coordination, state: &State, _: &Join) -> bool {
-        self.next(state).is_some()
-    }
-
-    fn on_action(&mut self, model: &Coordination, state: &mut State, _: Join, cx: &mut Cx) {
-        let Some(broker) = self.next(state) else { return };
-        if broker > self.added {
-            state.on(broker).node_status = NodeStatus::Up;
-            model.receive(state, broker, Input::Join, cx);
-        } else {
-            model.on_action(state, Action::Restart { broker }, cx);
-        }
-        self.note(state, broker, Change::Joined, false);
-    }
-
-    fn observe(&mut self, _: &Coordination, state: &State, fact: &Fact) {
-        match *fact {
-            Fact::Crashed { broker, led } => self.note(state, broker, Change::Crashed, led),
-            Fact::Paused { broker, led, .. } => self.note(state, broker, Change::Paused, led),
-            Fact::TimedOut { broker } => {
-                self.has_expired |= self.latest.is_some_and(|it| it.0 == broker);
+/// Takes note of a step's facts.
+pub(super) fn observe(state: &mut State, facts: &[Fact]) {
+    update(state, |joining, state| {
+        for fact in facts {
+            match *fact {
+                Fact::Restarted { broker } => joining.note(state, broker, Change::Joined, false),
+                Fact::Crashed { broker, led } => joining.note(state, broker, Change::Crashed, led),
+                Fact::Paused { broker, led, .. } => {
+                    joining.note(state, broker, Change::Paused, led)
+                }
+                Fact::TimedOut { broker } => {
+                    joining.has_expired |= joining.latest.is_some_and(|it| it.0 == broker);
+                }
+                Fact::Woken { .. } => joining.woken += 1,
+                _ => {}
             }
-            Fact::Woken { .. } => self.woken += 1,
-            _ => {}
         }
-    }
-
-    fn name(_: &Join) -> String {
-        "Add a broker".to_owned()
-    }
-
-    fn write(_: &Join) -> String {
-        "join".to_owned()
-    }
-
-    fn read(text: &str) -> Option<Join> {
-        (text == "join").then_some(Join)
-    }
-
-    #[cfg(feature = "view")]
-    fn stage(
-        &self,
-        frame: &kernel::Frame<'_, Coordination>,
-        scene: &lab_kit::view::Scene,
-    ) -> yew::Html {
-        super::view::joining::stage(self, frame, scene)
-    }
+    });
 }

@@ -1,24 +1,25 @@
 //! The three steps of *Play*: add brokers, crash the controller, and ask whether a successor always comes.
 
-use super::{Change, Joining, znode};
+use super::{BROKERS, Change, Joining, znode};
 use crate::zookeeper::messages::Action;
 use crate::zookeeper::model::{Coordination, State};
-use kernel::{Machine, Tone};
-use lab_kit::play::{AnyDriver, Extended, Outcome, Play, Script, Switch, extended};
+use kernel::{Machine, NodeStatus, Tone};
+use lab_kit::play::{Outcome, Play, Script, Switch, frame};
 
 pub const PLAY: Play = Play {
     preset: "join",
     script: Some("line"),
     param: "watch",
     by_hand_params: &["watch", "timeout", "ephemeral", "pause"],
-    driver: Some(AnyDriver::of::<Extended<Joining>>()),
     buttons: &["join"],
     switch: Some(Switch {
         param: "ephemeral",
         values: [(1, "Ephemeral znodes"), (0, "Persistent znodes")],
     }),
     outcome,
+    refusal,
     fault,
+    repair: "restart ",
     question: "no-controller",
     tested: crate::zookeeper::story::TESTED,
     ..Play::NONE
@@ -32,7 +33,7 @@ fn fault(script: &mut Script) -> Option<String> {
     let mut added = 0;
     loop {
         script.settle()?;
-        let state = extended::<Joining>(script.machine())?.0.state;
+        let state = script.frame::<Coordination>()?.state;
         if let Some(broker) = state.controller().filter(|_| state.running().count() > 1) {
             script.act(&Action::Crash { broker }.text())?;
             let label = match added {
@@ -47,8 +48,21 @@ fn fault(script: &mut Script) -> Option<String> {
     }
 }
 
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let state = frame::<Coordination>(machine).filter(|_| action == "join")?.state;
+    state.joining.get()?;
+    let advice = match state.brokers.iter().any(|on| on.node_status == NodeStatus::Down) {
+        true => "A crashed broker can restart once its session has expired.",
+        false => "Crash one and restart it, or press “Start again”.",
+    };
+    Some(format!(
+        "This cluster has room for {BROKERS} brokers, and you have added them all. {advice}"
+    ))
+}
+
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
-    let (frame, joining) = extended::<Joining>(machine)?;
+    let frame = frame::<Coordination>(machine)?;
+    let joining = frame.state.joining.get()?;
     let ((broker, change), state) = (joining.latest?, frame.state);
     let outcome = if frame.event_queue.is_empty() {
         let text = match change {
@@ -56,7 +70,14 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
             Change::Crashed => crashed(frame.model, state, joining, broker),
             Change::Paused => paused(frame.model, state, joining, broker),
         };
-        Outcome::new(if state.controller().is_some() { Tone::Ok } else { Tone::Lost }, &text)
+        let is_listed =
+            state.running().map(|(broker, _)| broker).eq(state.tree.members.iter().copied());
+        let tone = match state.controller() {
+            None => Tone::Lost,
+            Some(_) if joining.woken > 1 || !is_listed => Tone::Wait,
+            Some(_) => Tone::Ok,
+        };
+        Outcome::new(tone, &text)
     } else {
         Outcome::pending(&match change {
             Change::Joined => format!("Broker {broker} asks ZooKeeper for a znode."),
@@ -86,6 +107,7 @@ fn joined(state: &State, broker: u8) -> String {
     let watched = state.tree.line.iter().find(|it| it.watchers.contains(&broker));
     let role = match watched {
         Some(it) => format!("It waits in line, with a watch on #{}. {}", it.number, control(state)),
+        None if state.controller() != Some(broker) => control(state),
         None => {
             format!("That is the lowest number in the line, so broker {broker} is the controller.")
         }

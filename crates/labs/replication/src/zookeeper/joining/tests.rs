@@ -36,3 +36,20 @@ fn a_pause_costs_the_place_in_line_only_if_the_session_expires() {
     says("", &actions, "joined again, and has znode #3. Broker 2 is the controller");
     says("&pause=2", &actions, "It keeps znode #1");
 }
+
+#[test]
+fn a_fifth_broker_is_refused_with_the_limit() {
+    let entry = lab_kit::testing::entry::<Coordination>();
+    let (run, _) = lab_kit::presses::pressed(entry, "join", &["join"; 4]);
+    assert!(run.machine().resolve("join").is_err());
+    let why = (entry.play.refusal)(run.machine(), "join").unwrap();
+    assert!(why.contains("room for 4 brokers") && why.contains("Start again"), "{why}");
+}
+
+#[test]
+fn a_crashed_broker_can_restart_before_all_have_been_added() {
+    let entry = lab_kit::testing::entry::<Coordination>();
+    let (run, _) = lab_kit::presses::pressed(entry, "join", &["break"]);
+    assert_eq!(entry.repair(run.machine()).unwrap().label, "Restart broker 1");
+    says("", &["break", "restart 1"], "Broker 1 joined, and has znode #3");
+}

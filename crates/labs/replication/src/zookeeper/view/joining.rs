@@ -24,9 +24,7 @@ pub fn stage(joining: &Joining, frame: &Frame<'_, Coordination>, scene: &Scene) 
     for broker in 1..=joining.added {
         let status = brokers::status(state, broker, &[]);
         picture = picture.child(brokers::draw(frame, &layout, broker, &status));
-        let node = &mut shown.nodes[usize::from(broker)];
-        node.status = (Tone::Plain, status.long);
-        node.menu.retain(|it| it.0.starts_with("crash") || it.0.starts_with("pause"));
+        shown.nodes[usize::from(broker)].status = (Tone::Plain, status.long);
     }
     let vacant = |broker| {
         let place = layout.column(layout.brokers, broker);

@@ -1,7 +1,7 @@
 //! ZooKeeper at the top, with the line of nodes and the sessions. Each broker stands below its session.
 
 mod brokers;
-pub(super) mod joining;
+mod joining;
 mod keeper;
 pub(super) mod observed;
 
@@ -36,6 +36,9 @@ impl View for Coordination {
 
     fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
         let Frame { model, state, .. } = *frame;
+        if let Some(added) = state.joining.get() {
+            return joining::stage(added, frame, scene);
+        }
         let detail = match topic {
             "line" => Detail::Line,
             "watches" => Detail::Watches,
