@@ -81,7 +81,8 @@ pub fn shortcut(lab: &Listing) -> Option<(&'static str, Route)> {
 
 /// The line on a prototype's card.
 pub fn tagline(lab: &Listing) -> Option<&'static str> {
-    lab.card.card.roles
+    lab.card
+        .roles
         .iter()
         .find_map(|role| if let Role::Tagline(line) = *role { Some(line) } else { None })
 }
@@ -91,14 +92,16 @@ pub fn featured(lab: &'static Listing, card: Tag) -> Tag {
     let link = shortcut(lab).map(|(label, route)| {
         tag!(a, class: "use", href: route.write())
             .text(label)
-            .child(tag!(span, "aria-hidden": "true").text(" →"))
+            .child(tag!(span, "aria-hidden": "true").text("\u{a0}→"))
     });
     tag!(li).key(lab.card.slug).child(card).maybe(hero(lab)).maybe(link)
 }
 
 /// The lab at the stop that stands for it, where a thing can be dragged. It takes the place of the card's picture.
 fn hero(lab: &'static Listing) -> Option<Tag> {
-    let caption = lab.card.roles
+    let caption = lab
+        .card
+        .roles
         .iter()
         .find_map(|role| if let Role::Hero(it) = *role { Some(it) } else { None })?;
     let live = THUMB.here().map(|draw| draw(ThumbProps { lab: LabRef(lab), is_touchable: true }));

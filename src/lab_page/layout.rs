@@ -13,7 +13,6 @@ use crate::terms;
 use crate::ui::still::{Part, draw_story, still_by};
 use crate::ui::tab_row::{Tab, tabs};
 use kernel::decimal::fixed;
-use lab_kit::play::Play;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;

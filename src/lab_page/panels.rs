@@ -7,7 +7,6 @@ use crate::tabs::many::{MANY, ManyProps};
 use crate::tabs::real::RealTab;
 use crate::ui::still::Part;
 use crate::ui::tab_row::Tab;
-use lab_kit::play::Play;
 use lab_kit::view::lazy::later;
 use widgets::tag;
 use widgets::tag::Tag;

@@ -6,7 +6,7 @@
 
 use super::LabPage;
 use crate::guide::{Ask, Mode};
-use crate::session::{Msg, Session, SetAside};
+use crate::session::{Msg, SetAside};
 use crate::tabs::check::{Asked, Heading, Inquiry, PageCommand};
 use crate::ui::tab_row::Tab;
 use kernel::link;
@@ -56,7 +56,14 @@ impl LabPage {
             && self.session.as_ref().is_ok_and(|it| it.needs_stand_in() && it.journey().is_none())
         {
             self.set_play_aside();
-            self.session.iter_mut().for_each(Session::start_stand_in);
+            match (&mut self.session, &self.runs.waiting) {
+                (Ok(session), Some(_)) => session.start_stand_in(),
+                (Ok(session), None) => {
+                    session.apply(Msg::Preset(0));
+                    session.pause();
+                }
+                (Err(_), _) => {}
+            }
             self.runs.is_stand_in = true;
         }
     }

@@ -11,6 +11,8 @@ mod message;
 mod notice;
 mod opening;
 mod pace;
+#[cfg(test)]
+mod press_tests;
 mod reading;
 mod restart;
 mod rewrite;

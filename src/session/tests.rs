@@ -74,7 +74,6 @@ fn a_frame_without_time_still_makes_a_little_way() {
 #[test]
 fn breaking_it_is_possible_at_once_and_in_the_past_leaves_a_ghost() {
     each_lab(|mut session| {
-        // Beyond the moment that *Break it* may wait for.
         session.run.advance(Time::END, 256);
         session.apply(Msg::ToStart);
         let branch = session.branch();
@@ -393,31 +392,6 @@ fn a_press_during_an_order_comes_after_that_order() {
     let log = session.run().log(1_000);
     assert_eq!(log.iter().filter(|line| line.text.contains("decides to commit")).count(), 2);
     assert!(session.is_waiting());
-}
-
-#[test]
-fn breaking_a_used_up_shop_begins_again_and_leaves_a_ghost() {
-    let mut session = by_hand("two-phase-commit", || 0.0);
-    session.apply(Msg::Use("order ramen".into()));
-    session.apply(Msg::Use("order tacos".into()));
-    session.apply(Msg::Break);
-    assert_eq!(session.run().ghosts().len(), 1);
-    assert!(session.run().log(1_000).iter().any(|line| line.text.contains("crash")));
-}
-
-#[test]
-fn break_it_skips_ahead_to_its_moment_but_never_back() {
-    let broken_after = |steps| {
-        let mut session = Session::new(labs::find("three-phase-commit").unwrap()).unwrap();
-        let steps_of_lab = session.entry.steps().unwrap();
-        session.apply(Msg::Preset(steps_of_lab.script_in(session.entry).unwrap()));
-        session.run.advance(Time::END, steps);
-        session.apply(Msg::Break);
-        session.run().playhead().step
-    };
-    let moment = broken_after(0);
-    assert!(moment > 2);
-    assert_eq!((broken_after(1), broken_after(moment + 2)), (moment, moment + 3));
 }
 
 /// The time in which a session shows what it has to show, in milliseconds.

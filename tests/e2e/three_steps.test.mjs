@@ -156,7 +156,6 @@ test("the user's own value stays text, has a limit, and is in the link that Shar
   await field.press("Enter");
   await page.getByRole("alert").filter({ hasText: "1 to 40 characters" }).waitFor();
   await field.fill(text);
-  await field.press("Enter");
   await button(page, "break").click();
   await says(page, `broke with “${text}”`);
   const sentence = await page.locator(".play-outcome .result").innerText();

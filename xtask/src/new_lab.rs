@@ -11,7 +11,12 @@ use crate::run;
 /// The lab that is copied, below the workspace root. Its slug is `my-lab`.
 const TEMPLATE: &str = "crates/kit/template/src/my_lab";
 
-/// Makes the lab, with its opening run as its first golden trace.
+/// The search words of the template.
+const WORDS: &str = "acknowledgement timeout idempotent at least once exactly once";
+/// What keeps a lab out of the first page of `cargo run`, in a chapter that has a part in that page.
+const LATER: &str = "#[cfg(feature = \"all-labs\")]\n";
+
+/// Makes the lab, with its opening run as its first golden trace, and adds it to the generated lists.
 pub fn new_lab(project: &Project, slug: &str, chapter: Option<&str>) -> Result<()> {
     let names = Names::of(slug)?;
     let chapters = chapters::names(project)?;
@@ -31,11 +36,13 @@ pub fn new_lab(project: &Project, slug: &str, chapter: Option<&str>) -> Result<(
     }
     fs::write(&list, listed)?;
     run::run(project.cargo().args(["fmt", "--package", &format!("labs_{chapter}")]))?;
-    let mut golden = crate::test::lab_tests(project, chapter);
-    run::run(
-        golden.args(["--test", "golden"]).env("LAB", slug).env(crate::test::update::VARIABLE, "1"),
-    )?;
-    println!("Created {}. Next, try `cargo xtask test lab {slug}`.", folder.display());
+    for tests in [["golden", ""], ["labs", "golden_names_stay"], ["labs", "minutes_match"]] {
+        let mut cargo = crate::test::lab_tests(project, chapter);
+        cargo.arg("--test").args(tests).env("LAB", slug).env(crate::test::update::VARIABLE, "1");
+        run::run(&mut cargo)?;
+    }
+    println!("Created {}.", folder.display());
+    println!("Add its row to docs/labs.md, then try `cargo xtask test lab {slug}`.");
     Ok(())
 }
 
@@ -108,8 +115,20 @@ fn listed(root: &str, names: &Names) -> Result<String> {
         root.split_once("\nlab_kit::chapter!").context("the chapter has no `lab_kit::chapter!`")?;
     let (entries, end) = list.rsplit_once("    ],\n").context("the chapter's list has no end")?;
     let Names { folder, name, .. } = names;
-    let entry = format!("        {folder}::{name} => \"\",\n");
-    Ok(format!("{modules}mod {folder};\n\nlab_kit::chapter!{entries}{entry}    ],\n{end}"))
+    let later = if entries.contains(LATER) { LATER } else { "" };
+    let entry = format!("{later}{folder}::{name} => \"{WORDS}\",");
+    let entry = String::from_iter(entry.lines().map(|line| {
+        format!(
+            "        {line}
+"
+        )
+    }));
+    Ok(format!(
+        "{modules}{later}mod {folder};
+
+lab_kit::chapter!{entries}{entry}    ],
+{end}"
+    ))
 }
 
 #[cfg(test)]
@@ -138,7 +157,31 @@ mod tests {
         let root = include_str!("../../crates/kit/template/src/lib.rs");
         let listed = listed(root, &Names::of("bloom-filter").unwrap()).unwrap();
         assert!(listed.contains("mod my_lab;\nmod bloom_filter;\n\nlab_kit::chapter! {"));
-        assert!(listed.ends_with("\"\",\n        bloom_filter::BloomFilter => \"\",\n    ],\n}\n"));
+        let entry = format!(
+            "\"{WORDS}\",
+        bloom_filter::BloomFilter => \"{WORDS}\",
+"
+        );
+        assert!(
+            listed.ends_with(
+                &(entry
+                    + "    ],
+}
+")
+            ),
+            "{listed}"
+        );
+    }
+
+    #[test]
+    fn the_first_page_does_not_wait_for_a_new_lab() {
+        let root = include_str!("../../crates/labs/network/src/lib.rs");
+        let listed = listed(root, &Names::of("dns").unwrap()).unwrap();
+        assert!(listed.contains(&format!(
+            "{LATER}mod dns;
+"
+        )));
+        assert!(listed.contains(&format!("        {LATER}        dns::Dns => ")));
     }
 
     #[test]

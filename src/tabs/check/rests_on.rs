@@ -9,16 +9,10 @@ use widgets::tag::Tag;
 use yew::prelude::*;
 
 /// The list. `staged` has the parameter values of the run in the picture.
-pub fn rests_on(
-    rests_on: &RestsOn,
-    is_searching: bool,
-    staged: &[i64],
-    on: &Callback<Msg>,
-) -> Tag {
+pub fn rests_on(rests_on: &RestsOn, is_searching: bool, staged: &[i64], on: &Callback<Msg>) -> Tag {
     let broken: Vec<_> = rests_on.broken().collect();
     let rows = broken.chunk_by(|one, next| one.0.param.key == next.0.param.key).map(|changes| {
-        let buttons =
-            changes.iter().map(|(change, breach)| button(change, breach, staged, on));
+        let buttons = changes.iter().map(|(change, breach)| button(change, breach, staged, on));
         let setting = tag!(dt).text(changes[0].0.proved());
         tag!(div).key(changes[0].0.param.key).child(setting).child(tag!(dd).children(buttons))
     });
@@ -35,12 +29,7 @@ pub fn rests_on(
 }
 
 /// The button that plays the counterexample of a change.
-fn button(
-    change: &Change,
-    breach: &Breach,
-    staged: &[i64],
-    on: &Callback<Msg>,
-) -> Tag {
+fn button(change: &Change, breach: &Breach, staged: &[i64], on: &Callback<Msg>) -> Tag {
     let (effect, is_staged) = (change.effect(breach), change.params == staged);
     let button = tag!(button, class: "small", "aria-label": effect.clone(),
         "aria-pressed": if is_staged { "true" } else { "false" })

@@ -174,9 +174,8 @@ impl CheckTab {
             searched,
             laws: &props.laws,
             beyond,
-            rests_on: (self.follow_up.rests_on.as_ref()).map(|it| {
-                rests_on::rests_on(it, is_searching, &props.params, &props.on)
-            }),
+            rests_on: (self.follow_up.rests_on.as_ref())
+                .map(|it| rests_on::rests_on(it, is_searching, &props.params, &props.on)),
             broken_in_runs: &self.follow_up.broken_in_runs,
             on_again: (!self.is_busy())
                 .then(|| props.on_command.reform(|()| PageCommand::Search(From::Start))),

@@ -44,6 +44,7 @@ const MAIN_PATHS: [&[&str]; 3] = [
     ],
     &[
         "usage",
+        "presses",
         "interview",
         "interview_board",
         "on_call",

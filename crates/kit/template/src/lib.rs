@@ -6,6 +6,6 @@ lab_kit::chapter! {
     title: "Template",
     afterwards: "what a lab consists of",
     labs: [
-        my_lab::MyLab => "",
+        my_lab::MyLab => "acknowledgement timeout idempotent at least once exactly once",
     ],
 }

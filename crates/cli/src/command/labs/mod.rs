@@ -58,7 +58,7 @@ fn lab(entry: &Entry) -> Value {
         "question": entry.card.question,
         "chapter": entry.card.chapter,
         "version": entry.version,
-        "knobs": entry.params.iter().map(|it| param(it)).collect::<Vec<_>>(),
+        "knobs": entry.params.iter().map(param).collect::<Vec<_>>(),
         "presets": entry.presets.iter().map(preset).collect::<Vec<_>>(),
         "questions": {
             "check": Value::from_iter(entry.questions.check.iter().map(|it| question(it.key, it.text))),

@@ -4,7 +4,6 @@ use std::fs;
 use std::path::PathBuf;
 
 use kernel::Tone;
-use lab_kit::play::Play;
 
 use super::{Replay, Replayed};
 

@@ -35,6 +35,7 @@ impl Sweep {
                 Recipe { params: entry.corrected_defaults(), seed: 1, ..Recipe::default() }
             }
         };
+        entry.leave_by_hand(&mut recipe);
         recipe.seed = self.first_seed.unwrap_or(recipe.seed);
         if let Some(data) = data {
             recipe.data = Some(data.parse()?.digest);

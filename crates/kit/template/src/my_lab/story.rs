@@ -98,8 +98,8 @@ pub(super) const PRACTICE: Practice = Practice {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    key_terms: "acknowledgement, timeout, resend, duplicate, deduplication",
-    ending: "A lost acknowledgement caused a resend. Only the id prevented a second charge.",
+    key_terms: "acknowledgement, timeout, idempotent, at least once, exactly once",
+    ending: "Resends deliver each payment at least once. Its id makes the charge idempotent, so that happens exactly once.",
     tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[Safeguard {

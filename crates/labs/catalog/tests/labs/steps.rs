@@ -166,5 +166,11 @@ fn a_changed_parameter_replays_each_press(entry: &'static Entry) -> Vec<Result<(
 }
 
 fn a_run_by_hand_is_a_whole_run(entry: &'static Entry) -> Vec<Result<(), String>> {
+    let mut recipe = entry.begin(entry.play.preset).unwrap();
+    if entry.is_by_hand(&recipe.params) {
+        entry.leave_by_hand(&mut recipe);
+        let run = entry.start(recipe).unwrap();
+        assert!(run.machine().next_due().is_some(), "Many runs would have nothing to measure");
+    }
     verdicts(play::whole_run(entry))
 }
