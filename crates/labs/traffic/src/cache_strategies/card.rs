@@ -229,16 +229,16 @@ impl Lab for CacheStrategies {
         }
         let (key, strategy) = (Key(0), self.settings.strategy.name());
         let cached = match self.cache(state, key).line(0).entry {
-            Some(entry) => format!("v{}", entry.value.version),
+            Some(entry) => state.log.0.value(key, entry.value.version),
             None => "no entry".to_owned(),
         };
-        state.log.0.priced(&format!(
+        format!(
             "A reader, a writer, a cache and a database, under {strategy}. For the key {key}, the cache has {cached} \
-             and the database v{}. Keys in that cache: {}. Fetches under way: {}. Lost writes: {}.",
-            state.database[0],
+             and the database {}. Keys in that cache: {}. Fetches under way: {}. Lost writes: {}.",
+            state.log.0.value(key, state.database[0]),
             self.cache(state, key).keys().len(),
             state.observer.fetches.len(),
             state.observer.lost
-        ))
+        )
     }
 }

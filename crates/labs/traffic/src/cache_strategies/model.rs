@@ -6,7 +6,7 @@ use super::prices::{EXAMPLE, PRICE_MAX, TEA};
 use super::rules::Turn;
 use super::state::State;
 use crate::caching::Strategy;
-use kernel::{Allowance, Cx, Draw, Figure, Law, Metric, Model, Search, Span, Until};
+use kernel::{Allowance, Cx, Draw, Figure, Law, Metric, Model, Search, Span, Time, Until};
 
 /// So many keys have actions in the menu.
 const ON_MENU: usize = 8;
@@ -88,7 +88,7 @@ impl Model for CacheStrategies {
             Action::Write { key } => turn.put(key),
             Action::Crash { cache } => turn.crash(cache),
             Action::Price { price } => turn.put_price(price),
-            Action::Evict => turn.evict(TEA),
+            Action::Evict | Action::Invalidate => turn.evict(TEA),
         }
     }
 
@@ -107,6 +107,9 @@ impl Model for CacheStrategies {
 
     fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
         out.extend(self.cache(state, TEA).line(TEA.0).entry.map(|_| Action::Evict));
+        // An entry with a TTL goes by itself, and an open write may still delete the entry.
+        let lasting = self.differing(state, TEA, Time::END).filter(|_| state.requests.is_empty());
+        out.extend(lasting.filter(|it| *it < state.database[TEA.at()]).map(|_| Action::Invalidate));
     }
 
     fn accepts(&self, state: &State, action: &Action) -> bool {
@@ -125,6 +128,10 @@ impl Model for CacheStrategies {
                 .map(|price| Action::Price { price }),
             None => self.menu(state).into_iter().find(|action| action.text() == text),
         }
+    }
+
+    fn reword(&self, state: &State, text: String) -> String {
+        state.log.0.priced(text)
     }
 
     fn figures(&self, state: &State) -> Vec<Figure> {

@@ -22,7 +22,9 @@ pub const PLAY: Play = Play {
     }],
     fields_first: false,
     outcome,
+    refusal,
     fault,
+    repair: "invalidate",
     question: "stale",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -34,6 +36,11 @@ fn write(typed: &str) -> Result<String, String> {
     action.ok_or_else(|| format!("Type a whole number from 0 to {PRICE_MAX}."))
 }
 
+fn refusal(machine: &dyn Machine, _: &str) -> Option<String> {
+    let why = "Lamport’s cache takes no request of yours. Set “Lamport’s processors” to 0.";
+    frame::<CacheStrategies>(machine)?.state.lamport.as_ref().map(|_| why.to_owned())
+}
+
 /// The write comes while the old price is on its way from the database to the cache.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
@@ -42,9 +49,12 @@ fn fault(script: &mut Script) -> Option<String> {
     script.settle()?;
     let frame = script.frame::<CacheStrategies>()?;
     let latest = frame.state.log.0.prices.last();
-    let price = latest
+    let next = latest
         .filter(|it| it.0 > 1)
         .map_or(EXAMPLE, |it| if it.1 < PRICE_MAX { it.1 + 1 } else { it.1 - 1 });
+    // A write of the same price would show no difference.
+    let typed = script.typed().and_then(|text| text.trim().parse().ok());
+    let price = typed.filter(|typed| latest.is_none_or(|it| it.1 != *typed)).unwrap_or(next);
     let read = Action::Read { key: TEA }.text();
     // Only a miss fetches.
     let is_cached = frame.model.cache(frame.state, TEA).peek(TEA.0, frame.now).is_some();
@@ -91,7 +101,8 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         };
         return Some(Outcome::pending(text));
     }
-    if matches!(latest, Fact::Evicted { .. }) && frame.state.log.0.trail.is_empty() {
+    // An eviction that makes room is followed by the end of its request.
+    if matches!(latest, Fact::Evicted { .. }) {
         return Some(Outcome::of_change(&frame.model.say(latest), "Read tea."));
     }
     facts(&frame).enumerate().find_map(|(nth, fact)| match *fact {
@@ -255,5 +266,32 @@ mod tests {
     fn a_link_cannot_carry_a_price_that_the_field_refuses() {
         let run = entry::<CacheStrategies>().run("price").unwrap();
         assert!(write("1000").is_err() && run.machine().resolve("price 1000").is_err());
+    }
+
+    #[test]
+    fn the_log_has_prices_and_only_those_of_tea() {
+        let log = |scene, presses| {
+            let (run, _) = pressed(entry::<CacheStrategies>(), scene, presses);
+            String::from_iter(run.log(256).into_iter().map(|line| line.text + "\n"))
+        };
+        let raced = log("price", &["price 12", BREAK][..]);
+        assert!(raced.contains("the database stores tea = $12\n"), "{raced}");
+        assert!(raced.contains("the stale tea = $12, after $13 was acknowledged"), "{raced}");
+        let mixed = log("workload=manual&keys=4", &["read tea", "price 9", "write jam"]);
+        for line in ["gets tea = $3", "stores tea = $9", "stores jam v2"] {
+            assert!(mixed.contains(line), "{mixed}");
+        }
+    }
+
+    #[test]
+    fn only_an_entry_that_stays_stale_has_a_repair() {
+        let lab = entry::<CacheStrategies>();
+        let repair = |presses| lab.repair(pressed(lab, "price", presses).0.machine());
+        assert!(repair(&["read tea"][..]).is_none());
+        let action = repair(&[BREAK]).unwrap().text;
+        assert!(
+            sentence("price", &[BREAK, &action, "read tea"])
+                .starts_with("A miss: you got tea = $5")
+        );
     }
 }

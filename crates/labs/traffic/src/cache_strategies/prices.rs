@@ -13,16 +13,19 @@ pub(super) const PRICE_MAX: u16 = 99;
 impl Log {
     /// A version of a key as its price, if it has one: “$5”, or else “v2”.
     pub(super) fn value(&self, key: Key, version: u32) -> String {
-        match self.prices.iter().rfind(|it| key == TEA && it.0 == version) {
-            Some((_, price)) => format!("${price}"),
-            None => format!("v{version}"),
+        match self.prices.binary_search_by_key(&version, |it| it.0) {
+            Ok(at) if key == TEA => format!("${}", self.prices[at].1),
+            _ => format!("v{version}"),
         }
     }
 
-    /// A text about tea, with prices in the place of its versions.
-    pub(super) fn priced(&self, text: &str) -> String {
+    /// A text of the log with prices in the place of versions. Its first version follows the name of its key.
+    pub(super) fn priced(&self, text: String) -> String {
+        if self.prices.is_empty() || !text.contains("tea v") {
+            return text;
+        }
         let word = |word: &str| {
-            let name = word.trim_end_matches([' ', ',', '.', ':', '…']);
+            let name = word.trim_end_matches([' ', ',']);
             match name.strip_prefix('v').and_then(|digits| digits.parse().ok()) {
                 Some(version) => self.value(TEA, version) + &word[name.len()..],
                 None => word.to_owned(),
@@ -39,6 +42,7 @@ mod tests {
     #[test]
     fn only_versions_with_a_price_are_renamed() {
         let log = Log { prices: vec![(1, 3)], ..Log::default() };
-        assert_eq!(log.priced("set v1, old value: v12 or v1…"), "set $3, old value: v12 or $3…");
+        assert_eq!(log.priced("tea v1, after v12".into()), "tea = $3, after v12");
+        assert_eq!(log.priced("jam v1".into()), "jam v1");
     }
 }

@@ -2,7 +2,7 @@
 
 use super::messages::{Action, Event, Fact, Key};
 use super::params::{CacheStrategies, Mistake, Workload, weight};
-use super::prices::TEA;
+use super::prices::{FIRST_PRICE, TEA};
 use super::state::{Reader, Request, State, Value};
 use crate::caching::{Cache, Client, Entry, Lookup, Strategy};
 use kernel::{Aside, Cx, Draw, Span, Time};
@@ -165,11 +165,14 @@ impl Turn<'_, '_> {
         }
     }
 
-    /// A write of tea takes its first step, and its version gets a price.
+    /// A write of tea takes its first step, and its version gets a price. So does the first version, which it replaces.
     pub(super) fn put_price(&mut self, price: u16) {
         self.put(TEA);
         let (version, log) = (self.state.observer.records[TEA.at()].issued, &mut self.state.log.0);
-        self.cx.record(|_| log.prices.push((version, price)));
+        self.cx.record(|_| {
+            log.prices.extend((log.prices.is_empty() && version == 2).then_some((1, FIRST_PRICE)));
+            log.prices.push((version, price));
+        });
     }
 
     /// A key loses its entry, as if the cache needed the slot.

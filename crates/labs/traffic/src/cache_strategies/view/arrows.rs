@@ -33,7 +33,9 @@ enum Progress {
 }
 
 /// The arrow of a step that is done. `None` where it has none.
-fn hop(settings: &Settings, fact: &Fact) -> Option<Hop> {
+fn hop(frame: &Frame<'_, CacheStrategies>, fact: &Fact) -> Option<Hop> {
+    let (settings, value) =
+        (&frame.model.settings, |key, version| frame.state.log.0.value(key, version));
     let Settings { strategy, protection, keys, .. } = *settings;
     let is_aside = strategy == Strategy::CacheAside;
     let is_cached_write = matches!(strategy, Strategy::WriteThrough | Strategy::WriteBack);
@@ -44,32 +46,44 @@ fn hop(settings: &Settings, fact: &Fact) -> Option<Hop> {
     };
     let (edge, colour, words) = match *fact {
         Fact::Hit { key, version } => {
-            (Edge::ReaderCache, READER, format!("get{}: hit v{version}", of(key)))
+            (Edge::ReaderCache, READER, format!("get{}: hit {}", of(key), value(key, version)))
         }
         Fact::Miss { .. } if protection == Protection::Lease => {
             (Edge::ReaderCache, READER, "miss + lease".to_owned())
         }
         Fact::Miss { key } => (Edge::ReaderCache, READER, format!("get{}: miss", of(key))),
         Fact::Waits { key } => (Edge::ReaderCache, Colour::Wait, format!("get{}: wait", of(key))),
-        Fact::Read { key, version } => (fetch, READER, format!("read{} v{version}", of(key))),
-        Fact::Filled { key, version } => (fill, READER, format!("{store}{} v{version}", of(key))),
-        Fact::Refused { version, .. } => (fill, Colour::Ok, format!("v{version} refused")),
-        Fact::Sent { version, .. } => (Edge::WriterCache, WRITER, format!("write v{version}")),
-        Fact::Buffered { version, .. } => {
-            (Edge::WriterCache, WRITER, format!("write v{version}: OK"))
+        Fact::Read { key, version } => {
+            (fetch, READER, format!("read{} {}", of(key), value(key, version)))
         }
-        Fact::Wrote { version, .. } if is_cached_write => {
+        Fact::Filled { key, version } => {
+            (fill, READER, format!("{store}{} {}", of(key), value(key, version)))
+        }
+        Fact::Refused { key, version } => {
+            (fill, Colour::Ok, format!("{} refused", value(key, version)))
+        }
+        Fact::Sent { key, version } => {
+            (Edge::WriterCache, WRITER, format!("write {}", value(key, version)))
+        }
+        Fact::Buffered { key, version } => {
+            (Edge::WriterCache, WRITER, format!("write {}: OK", value(key, version)))
+        }
+        Fact::Wrote { key, version } if is_cached_write => {
             let verb = if strategy == Strategy::WriteBack { "flush" } else { "write" };
-            (Edge::CacheDatabase, WRITER, format!("{verb} v{version}"))
+            (Edge::CacheDatabase, WRITER, format!("{verb} {}", value(key, version)))
         }
-        Fact::Wrote { version, .. } => (Edge::WriterDatabase, WRITER, format!("write v{version}")),
+        Fact::Wrote { key, version } => {
+            (Edge::WriterDatabase, WRITER, format!("write {}", value(key, version)))
+        }
         Fact::Deleted { key } => (Edge::WriterCache, WRITER, format!("delete {key}")),
-        Fact::Set { version, .. } if is_cached_write => {
-            (Edge::CacheDatabase, WRITER, format!("saved v{version}"))
+        Fact::Set { key, version } if is_cached_write => {
+            (Edge::CacheDatabase, WRITER, format!("saved {}", value(key, version)))
         }
-        Fact::Set { version, .. } => (Edge::WriterCache, WRITER, format!("set v{version}")),
-        Fact::Acknowledged { version, .. } => {
-            (Edge::WriterCache, Colour::Ok, format!("OK for v{version}"))
+        Fact::Set { key, version } => {
+            (Edge::WriterCache, WRITER, format!("set {}", value(key, version)))
+        }
+        Fact::Acknowledged { key, version } => {
+            (Edge::WriterCache, Colour::Ok, format!("OK for {}", value(key, version)))
         }
         _ => return None,
     };
@@ -80,7 +94,8 @@ fn hop(settings: &Settings, fact: &Fact) -> Option<Hop> {
 }
 
 /// The arrow of a step that is to come, and the time for which it travels.
-fn coming(settings: &Settings, event: &Event) -> Option<(Hop, Span)> {
+fn coming(frame: &Frame<'_, CacheStrategies>, event: &Event) -> Option<(Hop, Span)> {
+    let settings = &frame.model.settings;
     let strategy = settings.strategy;
     let is_cached_write = matches!(strategy, Strategy::WriteThrough | Strategy::WriteBack);
     let is_delete_first = strategy.deletes() && settings.mistake == Mistake::DeleteFirst;
@@ -100,7 +115,7 @@ fn coming(settings: &Settings, event: &Event) -> Option<(Hop, Span)> {
         }
         Event::Next | Event::Flush | Event::Tick => return None,
     };
-    let hop = hop(settings, &fact)?;
+    let hop = hop(frame, &fact)?;
     let hop = Hop { words: words.map_or(hop.words, str::to_owned) + "…", ..hop };
     let is_fill = matches!(event, Event::Fill { .. });
     Some((hop, if is_fill { settings.fetch - settings.hop() } else { settings.hop() }))
@@ -134,7 +149,7 @@ fn steps(frame: &Frame<'_, CacheStrategies>) -> Vec<(Hop, Progress)> {
     let (settings, trail) = (&frame.model.settings, &frame.state.log.0.trail);
     let mut steps = Vec::new();
     for (at, (number, fact)) in trail.iter().enumerate() {
-        let Some(mut hop) = hop(settings, fact) else { continue };
+        let Some(mut hop) = hop(frame, fact) else { continue };
         match *fact {
             Fact::Filled { key, version }
             | Fact::Set { key, version }
@@ -144,7 +159,8 @@ fn steps(frame: &Frame<'_, CacheStrategies>) -> Vec<(Hop, Progress)> {
                 (hop.colour, hop.words) = (Colour::Lost, hop.words + ", old");
             }
             Fact::Buffered { key, version } if is_lost(&trail[at..], key) => {
-                (hop.colour, hop.words) = (Colour::Lost, format!("v{version}: OK, but lost"));
+                let value = frame.state.log.0.value(key, version);
+                (hop.colour, hop.words) = (Colour::Lost, format!("{value}: OK, but lost"));
             }
             Fact::Deleted { key }
                 if settings.protection == Protection::Lease && is_fetched(&trail[..at], key) =>
@@ -157,14 +173,11 @@ fn steps(frame: &Frame<'_, CacheStrategies>) -> Vec<(Hop, Progress)> {
     }
     let offers = frame.event_queue.offers();
     for scheduled in frame.event_queue.in_order() {
-        let Some((hop, whole)) = coming(settings, &scheduled.event) else { continue };
+        let Some((hop, whole)) = coming(frame, &scheduled.event) else { continue };
         let offer =
             offers.iter().position(|it| it.number() == scheduled.number()).map(|at| at as u32);
         let part = frame.final_progress(scheduled, whole);
         steps.extend(part.map(|part| (hop, Progress::Travelling(part, offer))));
-    }
-    for (hop, _) in &mut steps {
-        hop.words = super::priced(frame, std::mem::take(&mut hop.words));
     }
     steps
 }
@@ -265,7 +278,7 @@ fn flow(frame: &Frame<'_, CacheStrategies>, layout: &Layout) -> Tag {
     let way = |edge| if edge == Edge::CacheDatabase { down() } else { layout.lane(edge, 1).way };
     let dot = |way: Way, part: f64, colour| message_dot(way.at(part).0, 9.0, Fill::Solid, colour);
     let travelling = frame.event_queue.iter().take(DOTS).filter_map(|scheduled| {
-        let (hop, whole) = coming(settings, &scheduled.event)?;
+        let (hop, whole) = coming(frame, &scheduled.event)?;
         let part = frame.final_progress(scheduled, whole)?;
         Some(match scheduled.event {
             Event::Fill { .. } if is_aside && part < 0.5 => {

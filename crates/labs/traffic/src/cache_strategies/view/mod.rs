@@ -57,11 +57,6 @@ impl View for CacheStrategies {
     }
 }
 
-/// A text with prices in the place of versions. With several keys, a version may be that of another key than tea.
-fn priced(frame: &Frame<'_, CacheStrategies>, text: String) -> String {
-    if frame.model.settings.keys == 1 { frame.state.log.0.priced(&text) } else { text }
-}
-
 /// The design that is shown.
 fn title(settings: &Settings, canvas: Canvas) -> Tag {
     let parts = [

@@ -114,7 +114,7 @@ pub fn sentence(frame: &Frame<'_, CacheStrategies>, canvas: Canvas) -> Tag {
         None if frame.model.settings.workload == Workload::Traffic => of_traffic(frame),
         None => of_step(frame),
     };
-    footer(canvas, super::priced(frame, text), colour)
+    footer(canvas, text, colour)
 }
 
 fn is_ttl_too_short(settings: &Settings) -> bool {
@@ -176,7 +176,7 @@ fn of_traffic(frame: &Frame<'_, CacheStrategies>) -> (String, Colour) {
 
 fn of_step(frame: &Frame<'_, CacheStrategies>) -> (String, Colour) {
     let Frame { model, state, .. } = *frame;
-    let settings = &model.settings;
+    let (settings, log) = (&model.settings, &state.log.0);
     for fact in latest(frame) {
         let text = match *fact {
             Fact::Evicted { key } if state.log.0.trail.is_empty() => {
@@ -187,21 +187,23 @@ fn of_step(frame: &Frame<'_, CacheStrategies>) -> (String, Colour) {
                 Eviction::Fifo => format!("FIFO evicts {key}: it came first."),
                 Eviction::Lfu => format!("LFU evicts {key}: it has the fewest uses."),
             },
-            Fact::Refused { version, .. } if settings.protection == Protection::Lease => {
+            Fact::Refused { key, version } if settings.protection == Protection::Lease => {
                 let has_crashed =
                     state.log.0.trail.iter().any(|it| matches!(it.1, Fact::Crashed { .. }));
                 let cause = if has_crashed { "A crash or a write" } else { "A write" };
                 return (
                     format!(
-                        "{cause} cancelled the lease, so the cache refuses to store v{version}."
+                        "{cause} cancelled the lease, so the cache refuses to store {}.",
+                        log.value(key, version)
                     ),
                     Colour::Ok,
                 );
             }
-            Fact::Acknowledged { version, .. } if settings.strategy == Strategy::WriteThrough => {
+            Fact::Acknowledged { key, version } if settings.strategy == Strategy::WriteThrough => {
                 return (
                     format!(
-                        "The database saves v{version} first. Only then does the writer get its OK."
+                        "The database saves {} first. Only then does the writer get its OK.",
+                        log.value(key, version)
                     ),
                     Colour::Ok,
                 );
@@ -219,13 +221,14 @@ fn of_step(frame: &Frame<'_, CacheStrategies>) -> (String, Colour) {
     });
     if let Some((key, cached, stored)) = stale.filter(|_| state.requests.is_empty()) {
         let end = if settings.ttl > 0 { "until its TTL ends" } else { "and it never expires" };
+        let (stored, cached) = (log.priced(format!("{key} v{stored}")), log.value(key, cached));
         return (
-            format!("The database has {key} v{stored}. The cache serves v{cached}, {end}."),
+            format!("The database has {stored}. The cache serves {cached}, {end}."),
             Colour::Lost,
         );
     }
     let fact = latest(frame).find(|fact| !matches!(fact, Fact::FirstBack { .. }));
-    let Some(mut text) = fact.map(Fact::words) else {
+    let Some(mut text) = fact.map(|fact| log.priced(fact.words())) else {
         return ("The cache is empty.".to_owned(), Colour::Soft);
     };
     text[..1].make_ascii_uppercase();

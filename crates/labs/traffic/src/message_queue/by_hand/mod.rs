@@ -177,6 +177,20 @@ impl Extension for ByHand {
         self.told.push(fact.clone());
     }
 
+    /// The rules call the user's second message “ann 2”.
+    fn reword(&self, _: &State, text: String) -> String {
+        let key = [Key(0).name(), " "].concat();
+        let named = |part: &str| {
+            let (number, rest) = part.split_at(part.bytes().take_while(u8::is_ascii_digit).count());
+            let own = self.texts.get(number.parse::<usize>().ok()?.checked_sub(1)?)?;
+            Some(format!("“{own}” (#{number}){rest}"))
+        };
+        let mut parts = text.split(&key);
+        let start = parts.next().map(str::to_owned);
+        let rest = parts.map(|part| named(part).unwrap_or_else(|| [&key, part].concat()));
+        start.into_iter().chain(rest).collect()
+    }
+
     fn name(press: &Press) -> String {
         match press {
             Press::Publish(text) => ["Publish “", text, "”"].concat(),

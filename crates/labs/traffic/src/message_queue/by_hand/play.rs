@@ -6,6 +6,7 @@ use crate::message_queue::params::{MessageQueue, Mistake};
 use crate::message_queue::payment::Message;
 use crate::message_queue::state::{State, Worker};
 use kernel::{Machine, Tone};
+use lab_kit::measure::numbers::counted;
 use lab_kit::play::{
     AnyDriver, Extended, Extension, Field, Outcome, Play, Script, Typed, extended,
 };
@@ -24,6 +25,10 @@ pub const PLAY: Play = Play {
         buttons: &[("Publish", publish)],
     }],
     outcome,
+    refusal: |_, action| {
+        let why = "No worker has a message. Press “Publish”, and then “Receive”.";
+        matches!(ByHand::read(action), Some(Press::Crash { .. })).then(|| why.to_owned())
+    },
     fault,
     question: "lost",
     tested: crate::message_queue::story::TESTED,
@@ -44,7 +49,7 @@ fn fault(script: &mut Script) -> Option<String> {
     script.settle()?;
     let (frame, hand) = extended::<ByHand>(script.machine())?;
     let done = if at_work(frame.state).is_some() { 2 } else { frame.state.queue.length().min(1) };
-    let text = hand.texts.last().map_or_else(|| EXAMPLE.into(), Clone::clone);
+    let text = script.typed().or(hand.texts.last().map(|text| &**text)).unwrap_or(EXAMPLE).into();
     let presses = [Press::Publish(text), Press::Receive, Press::Crash { has_charged: false }];
     presses[done..].iter().try_for_each(|press| script.act(&ByHand::write(press)))?;
     Some(ByHand::name(&presses[2]))
@@ -98,12 +103,12 @@ impl Narrator<'_> {
                 };
                 Some(self.about(Tone::Ok, "The queue has stored the payment for ", message, rest))
             }
-            Fact::Full { message } => Some(self.about(
-                Tone::Wait,
-                "The queue is full, so the producer waits with ",
-                message,
-                ".",
-            )),
+            Fact::Full { message } => {
+                let held = counted(self.lab.capacity, "message");
+                let start = format!("The queue is full at {held}, so the producer waits with ");
+                let advice = ". Press “Receive” and “Acknowledge” to make room.";
+                Some(self.about(Tone::Wait, &start, message, advice))
+            }
             _ => None,
         })
     }
@@ -170,9 +175,13 @@ impl Narrator<'_> {
             Some(self.about(tone, &format!("Worker {worker} {did} "), message, rest))
         });
         let idle = || {
+            let advice = match self.state.queue.length() {
+                0 => "Press “Publish”, and then “Receive”.",
+                _ => "Press “Receive” first.",
+            };
             Outcome::new(
                 Tone::Plain,
-                "No worker has a message to acknowledge. Press “Receive” first.",
+                &["No worker has a message to acknowledge. ", advice].concat(),
             )
         };
         Some(acknowledged.unwrap_or_else(idle))

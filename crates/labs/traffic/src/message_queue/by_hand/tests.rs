@@ -3,6 +3,7 @@
 use super::PLAY;
 use crate::message_queue::MessageQueue;
 use crate::message_queue::properties::{KEPT, ONCE};
+use lab_kit::presses::{pressed, sentence};
 use lab_kit::testing::{Driver, broken};
 
 const LAB: Driver<MessageQueue> = Driver::NEW;
@@ -28,4 +29,26 @@ fn a_message_stays_in_the_queue_until_it_is_acknowledged() {
         assert!(text.contains(words), "{text}");
         assert_eq!(broken(&run), laws);
     }
+}
+
+#[test]
+fn the_log_names_each_message_by_the_users_text() {
+    let presses = ["publish:rent", "publish:ann 1", "receive", "crash-at-work"];
+    let (run, _) = pressed(LAB.entry(), "publish", &presses);
+    let log = Vec::from_iter(run.log(256).into_iter().map(|line| line.text));
+    assert_eq!(log[..2], ["the queue accepts “rent” (#1)", "the queue accepts “ann 1” (#2)"]);
+    assert_eq!(log.last().unwrap(), "“rent” (#1) is delivered again, to worker 2");
+}
+
+#[test]
+fn the_fault_sends_a_text_that_is_typed() {
+    let mut run = LAB.entry().run("publish").unwrap();
+    LAB.entry().fault_with(run.machine(), Some("rent")).unwrap().take(&mut run).unwrap();
+    assert!((PLAY.outcome)(run.machine()).unwrap().text.contains("crashed with “rent”"));
+}
+
+#[test]
+fn a_full_queue_names_its_capacity() {
+    let text = sentence::<MessageQueue>("publish&capacity=2", &["publish:tea"; 3]);
+    assert!(text.starts_with("The queue is full at 2 messages"), "{text}");
 }

@@ -10,11 +10,15 @@ use kernel::{Frame, NodeStatus};
 use lab_kit::Lab;
 use lab_kit::view::Scene;
 use widgets::circle::Place;
+use widgets::diagram::text::abbreviate;
 use widgets::diagram::{Canvas, Colour, Fill, Icon, Rect, Size, Tile, arrow, glide, icon, label};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
 use yew::Html;
+
+/// A shortened name differs from those of so many messages on either side.
+const NEAR: usize = 6;
 
 struct Board<'a> {
     hand: &'a ByHand,
@@ -43,9 +47,13 @@ pub(super) fn picture(hand: &ByHand, frame: &Frame<'_, MessageQueue>, scene: &Sc
 }
 
 impl Board<'_> {
-    /// A message's name. Its number tells it from another with the same text.
-    fn name(&self, message: Message) -> String {
-        format!("#{} {}", message.serial, self.hand.text(message))
+    /// A message's name within a width. Its number tells it from another with the same text.
+    fn name(&self, message: Message, width: f64) -> String {
+        let near = self.hand.texts.iter().skip((message.serial as usize).saturating_sub(NEAR + 1));
+        let near = Vec::from_iter(near.take(2 * NEAR + 1).map(|text| &**text));
+        let name = |text: &str| format!("#{} {text}", message.serial);
+        let fits = |text: &str| Size::Small.fitting(&[&name(text)], width).is_some();
+        name(&abbreviate(self.hand.text(message), &near, fits))
     }
 
     fn small(&self) -> Size {
@@ -86,7 +94,8 @@ impl Board<'_> {
         (note, colour, fill): (&str, Colour, Fill),
         rect: Rect,
     ) {
-        let tile = Tile::new(self.name(message)).note(note).colour(colour).fill(fill);
+        let tile =
+            Tile::new(self.name(message, rect.width - 4.0)).note(note).colour(colour).fill(fill);
         let drawn = tile.size(self.canvas.pick(Size::Large, Size::Normal)).draw(Rect {
             x: 0.0,
             y: 0.0,
@@ -160,7 +169,11 @@ impl Board<'_> {
             }
             (Worker::Down, Some(message)) => Some(
                 says(
-                    &["crashed with ", &self.name(message).replace(' ', "\u{a0}")].concat(),
+                    &[
+                        "crashed with ",
+                        &self.name(message, rect.width - 8.0).replace(' ', "\u{a0}"),
+                    ]
+                    .concat(),
                     Colour::Lost,
                 )
                 .bold(),
