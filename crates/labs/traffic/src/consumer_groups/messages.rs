@@ -41,6 +41,7 @@ kernel::worded! {
         Crash { consumer: u8 } = FREE.for_one(CRASHES).or_by_chance(), "Crash C{consumer}";
         Restart { consumer: u8 } = FREE.for_one(JOINS).or_by_chance(), "Restart C{consumer}";
         Grow = FREE.for_one(PARTITIONS), "Add a partition";
+        Continue = FREE, "Let the consumers read on";
     }
 }
 
@@ -64,7 +65,8 @@ kernel::worded! {
         Skipped { message: Message, offset: u32, committed: u32 } =
             Sense::mark(Lost), "{message} is skipped: it has offset {offset}, but {committed} is committed";
         Expired { consumer: u8 } = Sense::mark(Wait), "the session of C{consumer} times out: a rebalance begins";
-        Stopping { group: GroupId } = Sense::PLAIN, "{group} stops its consumers for a replay";
+        Stopping { group: GroupId, offset: u32 } =
+            Sense::PLAIN, "{group} stops its consumers for a replay from offset {offset}";
         Rewound { group: GroupId, offset: u32 } = Sense::mark(Wait), "{group} goes back to offset {offset}";
         Grown { partition: u8 } = Sense::mark(Wait), "the topic gets partition {partition}: a rebalance begins";
     }

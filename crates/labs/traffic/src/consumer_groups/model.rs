@@ -10,6 +10,9 @@ use kernel::{Allowance, Cx, Figure, Fold, Law, Metric, Model, Row, Search, Span}
 /// The time of the producer's first message.
 const FIRST_MESSAGE: Span = Span::millis(500);
 
+/// A press is played for a few more steps than these. A longer replay pauses here, and says how it stands.
+const STEPS_OF_PRESS: u32 = 390;
+
 fn lag(fact: &Fact) -> Option<i64> {
     if let Fact::Lag { lag } = fact { Some((*lag).into()) } else { None }
 }
@@ -72,11 +75,12 @@ impl Model for ConsumerGroups {
             out.push(Action::Subscribe);
         }
         out.extend(state.group_ids().map(|group| Action::Replay { group, offset: 0 }));
+        out.extend(self.has_paused(state).then_some(Action::Continue));
     }
 
     fn accepts(&self, state: &State, action: &Action) -> bool {
         match action {
-            Action::Publish { .. } => true,
+            Action::Publish { .. } | Action::Continue => true,
             Action::Replay { group, .. } => state.group_ids().any(|known| known == *group),
             _ => self.menu(state).contains(action),
         }
@@ -90,7 +94,11 @@ impl Model for ConsumerGroups {
                 let group = state.group_ids().find(|group| group.name() == name)?;
                 Some(Action::Replay { group, offset: offset.parse().ok()? })
             }
-            _ => self.menu(state).into_iter().find(|action| action.text() == text),
+            _ => self
+                .menu(state)
+                .into_iter()
+                .chain([Action::Continue])
+                .find(|action| action.text() == text),
         }
     }
 
@@ -132,6 +140,13 @@ impl Model for ConsumerGroups {
 }
 
 impl ConsumerGroups {
+    /// Whether the user's latest press has been played as far as one press goes, and consumers are still at work.
+    pub(super) fn has_paused(&self, state: &State) -> bool {
+        self.interval == Span::ZERO
+            && state.totals.0.steps == STEPS_OF_PRESS
+            && state.consumers.iter().any(|consumer| consumer.batch().is_some())
+    }
+
     /// All actions that need no value from the user.
     pub(super) fn menu(&self, state: &State) -> Vec<Action> {
         let mut menu = Vec::new();

@@ -78,9 +78,42 @@ pub(super) struct Totals {
     pub overtaken: Option<(GroupId, Message, u32)>,
     /// Those of each group, the oldest first.
     pub results: [Vec<(Message, Effect)>; 2],
+    /// The partition and the offset of the newest message.
+    pub newest: Option<(u8, u32)>,
+    /// The consumers whose latest work was a repetition, as bits.
+    pub repeating: u16,
+    /// What the latest crash has interrupted.
+    pub interrupted: Option<Interrupted>,
+    /// The number of steps since the user's latest action.
+    pub steps: u32,
+}
+
+/// A message whose consumer has crashed between its work and its commit, in either order.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Interrupted {
+    pub group: GroupId,
+    pub partition: u8,
+    pub offset: u32,
+    /// The committed offset at the crash.
+    pub committed: u32,
+    /// Whether the group had processed it before that consumer did.
+    pub was_repeated: bool,
+    /// The consumer that has processed it since.
+    pub heir: Option<u8>,
 }
 
 impl Totals {
+    /// Notes which consumer has processed the message at a group's partition and offset.
+    pub(super) fn credit(&mut self, consumer: u8, place: (GroupId, u8, u32), effect: Effect) {
+        self.repeating &= !(1 << consumer);
+        self.repeating |= u16::from(effect == Effect::Again) << consumer;
+        if let Some(it) = &mut self.interrupted
+            && (it.group, it.partition, it.offset) == place
+        {
+            it.heir.get_or_insert(consumer);
+        }
+    }
+
     pub(super) fn add(&mut self, group: GroupId, message: Message, effect: Effect) {
         match effect {
             Effect::Again => self.repeated += 1,

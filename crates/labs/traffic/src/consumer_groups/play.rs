@@ -1,8 +1,9 @@
 //! The three steps of *Play*: publish with a key, crash its consumer, and ask whether a crash can lose a message.
 
 use super::assignment::in_words;
-use super::messages::{Action, Fact};
+use super::messages::Action;
 use super::names::{GroupId, KEY_MAX, Key, Message};
+use super::observer::Interrupted;
 use super::params::ConsumerGroups;
 use super::state::{Activity, State};
 use kernel::{Machine, Tone};
@@ -33,7 +34,9 @@ pub const PLAY: Play = Play {
         },
     ],
     outcome,
+    refusal,
     fault,
+    repair: "continue|restart ",
     question: "lost",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -49,7 +52,20 @@ fn replay(text: &str) -> Result<String, String> {
     Ok(Action::Replay { group: GroupId::Billing, offset: offset.into() }.text())
 }
 
-/// Publishes with the latest key, and crashes that message's consumer between its work and its commit.
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let state = play::frame::<ConsumerGroups>(machine)?.state;
+    if action == Action::Subscribe.text() {
+        return Some("This lab has two groups at most: billing and audit. To begin with one, press “Start again”.".to_owned());
+    }
+    let group = state.group_ids().find(|&group| Action::Join { group }.text() == action)?;
+    let advice = match state.running(group) < group.most_consumers() {
+        true => "Restart a crashed one, or press “Start again”.",
+        false => "To begin with fewer, lower “Consumers”, or press “Start again”.",
+    };
+    Some(format!("In this lab, {group} has {} consumers at most. {advice}", group.most_consumers()))
+}
+
+/// Publishes with the typed or the latest key, and crashes that message's consumer between its work and its commit.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
@@ -69,8 +85,8 @@ fn fault(script: &mut Script) -> Option<String> {
         script.settle()?;
     }
     let frame = script.frame::<ConsumerGroups>()?;
-    let key =
-        newest(&frame).map_or_else(|| Key(EXAMPLE.into()), |(message, ..)| message.key.clone());
+    let latest = newest(&frame).map_or(EXAMPLE, |(message, ..)| &message.key.0);
+    let key = Key::read(script.typed().unwrap_or(latest))?;
     let partition = key.partition(frame.state.partitions());
     let consumer = frame.state.group(GroupId::Billing).assignment.owner(partition)?;
     let commits_first = frame.model.commits_first();
@@ -99,15 +115,16 @@ fn plain_fault(_: &ConsumerGroups, state: &State) -> Option<Action> {
 
 /// The newest message, with its partition and its offset.
 fn newest<'a>(frame: &Frame<'a>) -> Option<(&'a Message, u8, u32)> {
-    play::facts(frame).find_map(|fact| match fact {
-        Fact::Appended { message, partition, offset } => Some((message, *partition, *offset)),
-        _ => None,
-    })
+    let (partition, offset) = frame.state.totals.0.newest?;
+    Some((frame.state.message(partition, offset), partition, offset))
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = play::frame::<ConsumerGroups>(machine)?;
     let (state, request) = (frame.state, frame.state.request.0.as_ref()?);
+    if frame.model.has_paused(state) {
+        return Some(with_disorder(state, paused(state)));
+    }
     if !frame.event_queue.is_empty() {
         return Some(under_way(&frame, request));
     }
@@ -119,6 +136,7 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         Action::Replay { group, offset } => replayed(state, group, offset),
         Action::Crash { consumer } => crashed(&frame, consumer),
         Action::Grow => grown(&frame),
+        Action::Continue => return None,
     };
     Some(with_disorder(state, outcome))
 }
@@ -157,14 +175,39 @@ fn under_way(frame: &Frame<'_>, request: &Action) -> Outcome {
     }
 }
 
+fn paused(state: &State) -> Outcome {
+    let behind = state.group_ids().filter(|group| state.lag(*group) > 0);
+    let lags = behind.map(|group| format!(" The lag of {group} is {}.", state.lag(group)));
+    let (lags, button) = (String::from_iter(lags), Action::Continue.words());
+    let text = format!(
+        "The consumers have not finished, and the simulation pauses here.{lags} Press “{button}”."
+    );
+    Outcome::new(Tone::Wait, &text)
+}
+
+/// How a group without a running consumer gets one. The button restarts the first consumer that has crashed.
+fn advice(state: &State, group: GroupId) -> String {
+    match (1..).zip(&state.consumers).find(|(_, own)| !own.is_running()) {
+        _ if state.running(group) > 0 => String::new(),
+        Some((consumer, own)) if own.group == group => {
+            format!(" Press “{}”.", Action::Restart { consumer }.words())
+        }
+        _ => format!(" Restart a consumer of {group}."),
+    }
+}
+
 fn published(frame: &Frame<'_>) -> Option<Outcome> {
     let (state, (message, partition, offset)) = (frame.state, newest(frame)?);
     let owner = |group| state.group(group).assignment.owner(partition);
     let next = offset + 1;
     let (tone, rest) = match (owner(GroupId::Billing), state.group_ids().nth(1).and_then(owner)) {
-        (None, _) => {
-            (Tone::Wait, "It waits there, because billing has no running consumer.".to_owned())
-        }
+        (None, _) => (
+            Tone::Wait,
+            format!(
+                "It waits there, because billing has no running consumer.{}",
+                advice(state, GroupId::Billing)
+            ),
+        ),
         (Some(billing), None) => (
             Tone::Ok,
             format!("C{billing} processed it, and committed offset {next}. It stays in the log."),
@@ -216,7 +259,10 @@ fn replayed(state: &State, group: GroupId, offset: u32) -> Outcome {
         ),
         _ if state.running(group) == 0 => (
             Tone::Wait,
-            format!("The group {group} went back to offset {offset}, but has no running consumer."),
+            format!(
+                "The group {group} went back to offset {offset}, but has no running consumer.{}",
+                advice(state, group)
+            ),
         ),
         rewound => {
             let messages = count(rewound, "message");
@@ -230,30 +276,31 @@ fn replayed(state: &State, group: GroupId, offset: u32) -> Outcome {
 }
 
 fn crashed(frame: &Frame<'_>, consumer: u8) -> Outcome {
-    let group = frame.state.consumer(consumer).group;
+    let (state, group) = (frame.state, frame.state.consumer(consumer).group);
     let timeout = duration(frame.model.session.as_secs_f64());
-    let since = play::facts(frame).take_while(|fact| **fact != Fact::Crashed { consumer });
-    let harm = since.filter_map(|fact| match fact {
-        Fact::Skipped { message, committed, .. } => {
+    let harm = |Interrupted { partition, offset, committed, was_repeated, heir, .. }| {
+        let message = state.message(partition, offset);
+        let (tone, text) = if state.lost(group, partition).any(|lost| lost == offset) {
             let text = format!(
                 "C{consumer} committed offset {committed}, and crashed before it processed {message}. \
                  The group goes on from offset {committed}, so it skips that message."
             );
-            Some(Outcome::new(Tone::Lost, &text).marking(message.to_string()))
-        }
-        Fact::Repeated { consumer: heir, message } if frame.state.consumer(*heir).group == group => {
+            (Tone::Lost, text)
+        } else {
+            let heir = heir.filter(|_| !frame.model.commits_first())?;
+            let often = if was_repeated { "once more" } else { "twice" };
             let text = format!(
                 "C{consumer} processed {message}, and crashed before its commit. After the session timeout of \
-                 {timeout}, C{heir} took over at the committed offset. Nothing is lost, but {message} was processed twice."
+                 {timeout}, C{heir} took over at the committed offset. Nothing is lost, but {message} was processed {often}."
             );
-            Some(Outcome::new(Tone::Wait, &text).marking(message.to_string()))
-        }
-        _ => None,
-    });
-    harm.last().unwrap_or_else(|| {
-        let tone = if frame.state.running(group) == 0 { Tone::Wait } else { Tone::Ok };
-        let assignment = &frame.state.group(group).assignment;
-        let text = format!("C{consumer} crashed. After the session timeout of {timeout}, {group} rebalanced: {assignment}.");
+            (Tone::Wait, text)
+        };
+        Some(Outcome::new(tone, &text).marking(message.to_string()))
+    };
+    state.totals.0.interrupted.and_then(harm).unwrap_or_else(|| {
+        let tone = if state.running(group) == 0 { Tone::Wait } else { Tone::Ok };
+        let (assignment, advice) = (&state.group(group).assignment, advice(state, group));
+        let text = format!("C{consumer} crashed. After the session timeout of {timeout}, {group} rebalanced: {assignment}.{advice}");
         Outcome::new(tone, &text)
     })
 }

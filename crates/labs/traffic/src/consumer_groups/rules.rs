@@ -6,7 +6,7 @@
 use super::assignment::Assignment;
 use super::messages::{Action, Event, Fact};
 use super::names::{CUSTOMERS, GroupId, Key, Message};
-use super::observer::Effect;
+use super::observer::{Effect, Interrupted};
 use super::params::{ConsumerGroups, Traffic};
 use super::state::{Activity, Batch, Consumer, Group, State};
 use kernel::{Cx, Draw};
@@ -27,6 +27,7 @@ pub(super) struct Step<'a, 'b> {
 impl Step<'_, '_> {
     pub(super) fn on_event(&mut self, event: Event) {
         let lag = self.state.lag(GroupId::Billing);
+        self.state.totals.0.steps += 1;
         match event {
             Event::Produce => self.produce(),
             Event::Fetch { consumer } => self.receive_batch(consumer),
@@ -40,8 +41,11 @@ impl Step<'_, '_> {
 
     pub(super) fn on_action(&mut self, action: Action) {
         let lag = self.state.lag(GroupId::Billing);
-        self.state.request.0 = Some(action.clone());
-        self.state.totals.0.overtaken = None;
+        self.state.totals.0.steps = 0;
+        if action != Action::Continue {
+            self.state.request.0 = Some(action.clone());
+            self.state.totals.0.overtaken = None;
+        }
         match action {
             Action::Publish { key } => self.append(key),
             Action::Join { group } => self.add_consumer(group),
@@ -50,6 +54,7 @@ impl Step<'_, '_> {
             Action::Crash { consumer } => self.crash(consumer),
             Action::Restart { consumer } => self.join(consumer),
             Action::Grow => self.add_partition(),
+            Action::Continue => {}
         }
         self.finish(lag);
     }
@@ -96,6 +101,7 @@ impl Step<'_, '_> {
         let message = Message { number: *number, key };
         self.state.logs[usize::from(partition)].push(message.clone());
         self.state.observer.appended(partition, offset);
+        self.state.totals.0.newest = Some((partition, offset));
         self.cx.tell(Fact::Appended { message, partition, offset });
     }
 
@@ -144,6 +150,7 @@ impl Step<'_, '_> {
         let message = self.state.message(batch.partition, batch.next).clone();
         let effect = self.state.observer.processed(group, (batch.partition, batch.next), &message);
         self.state.totals.0.add(group, message.clone(), effect);
+        self.state.totals.0.credit(consumer, (group, batch.partition, batch.next), effect);
         self.cx.tell(match effect {
             Effect::First => Fact::Processed { consumer, message },
             Effect::Again => Fact::Repeated { consumer, message },
@@ -208,8 +215,18 @@ impl Step<'_, '_> {
         self.set(consumer, Activity::Crashed);
         self.cx.after(self.lab.session, Event::Expire { consumer });
         self.cx.tell(Fact::Crashed { consumer });
+        self.state.totals.0.interrupted = None;
         let Some(Batch { partition, next, .. }) = crashed.batch() else { return };
         let committed = self.state.committed(crashed.group, partition);
+        let totals = &mut self.state.totals.0;
+        totals.interrupted = (next != committed).then(|| Interrupted {
+            group: crashed.group,
+            partition,
+            offset: if next < committed { next } else { next - 1 },
+            committed,
+            was_repeated: totals.repeating >> consumer & 1 == 1,
+            heir: None,
+        });
         for offset in self.state.lost(crashed.group, partition).filter(|offset| *offset >= next) {
             let message = self.state.message(partition, offset).clone();
             self.cx.tell(Fact::Skipped { message, offset, committed });
@@ -251,7 +268,7 @@ impl Step<'_, '_> {
     fn stop_for_replay(&mut self, group: GroupId, offset: u32) {
         self.group(group).rewind = Some(offset);
         self.group(group).is_rebalancing = true;
-        self.cx.tell(Fact::Stopping { group });
+        self.cx.tell(Fact::Stopping { group, offset });
     }
 
     fn rewind(&mut self, group: GroupId, offset: u32) {

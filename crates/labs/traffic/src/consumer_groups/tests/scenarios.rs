@@ -6,9 +6,9 @@ use crate::consumer_groups::names::GroupId::{Audit, Billing};
 use crate::consumer_groups::names::{CUSTOMERS, Key};
 use crate::consumer_groups::play::PLAY;
 use crate::consumer_groups::properties::{ENDS, KEPT, ORDERED};
-use kernel::{Run, Span, Tone};
+use kernel::{Run, Span, Tone, UserAction};
 use lab_kit::guide::Go::{Do, Rest, Said};
-use lab_kit::presses::{BREAK, pressed, sentence};
+use lab_kit::presses::{BREAK, press, pressed, sentence};
 use lab_kit::testing::{Driver, broken, times};
 
 const LAB: Driver<ConsumerGroups> = Driver::NEW;
@@ -219,5 +219,40 @@ fn each_press_has_its_sentence() {
     ] {
         let text = sentence::<ConsumerGroups>(scene, presses);
         assert!(text.contains(words), "{text}");
+    }
+}
+
+#[test]
+fn a_crash_is_not_blamed_for_the_repetitions_of_a_replay() {
+    let crashed = |consumer: u8| {
+        let mut run = after("publish", &["publish zoe"; 3]);
+        run.take(UserAction::Say("replay billing 0".into())).unwrap();
+        while lines(&run, "again").is_empty() {
+            run.step();
+        }
+        press(LAB.entry(), &mut run, &format!("crash {consumer}"));
+        (PLAY.outcome)(run.machine()).unwrap().text
+    };
+    assert!(crashed(1).starts_with("C1 crashed. After the session timeout"), "{}", crashed(1));
+    assert!(crashed(2).ends_with("but zoe #1 was processed once more."), "{}", crashed(2));
+}
+
+#[test]
+fn a_long_replay_says_how_it_stands_and_goes_on_at_a_press() {
+    let mut run = after("publish", &["publish zoe"; 140]);
+    let said = |run: &Run| (PLAY.outcome)(run.machine()).filter(|it| it.is_final).unwrap().text;
+    press(LAB.entry(), &mut run, "replay billing 0");
+    let (lag, button) = (LAB.state(&run).lag(Billing), LAB.entry().repair(run.machine()).unwrap());
+    assert!(said(&run).ends_with(&format!("billing is {lag}. Press “{}”.", button.label)));
+    press(LAB.entry(), &mut run, &button.text);
+    assert!(said(&run).contains("read 140 messages from there"));
+}
+
+#[test]
+fn the_limits_on_consumers_and_groups_name_themselves() {
+    let run = after("publish&consumers=6", &["subscribe"]);
+    for (action, limit) in [("join billing", "6 consumers"), ("subscribe", "two groups")] {
+        assert!(run.machine().resolve(action).is_err());
+        assert!((PLAY.refusal)(run.machine(), action).unwrap().contains(limit));
     }
 }

@@ -1,7 +1,7 @@
 //! The groups: each consumer beside its partitions, what travels between them, and what each group has processed.
 
 use super::layout::Layout;
-use super::{Frame, colour, logs, tile};
+use super::{Frame, colour, logs, name};
 use crate::consumer_groups::assignment::in_words;
 use crate::consumer_groups::messages::Event;
 use crate::consumer_groups::names::GroupId;
@@ -77,7 +77,11 @@ fn results(state: &State, layout: &Layout, group: GroupId) -> Tag {
                 Effect::Late(_) => (layout.canvas.pick("out of order", "✕ order"), Colour::Lost),
             };
             let slot = row.column(nth, slots, layout.canvas.pick(5.0, 2.0));
-            tile(message, slot.width).note(note).colour(colour).size(Size::Small).draw(slot)
+            Tile::new(name(state, message, slot.width))
+                .note(note)
+                .colour(colour)
+                .size(Size::Small)
+                .draw(slot)
         },
     );
     let title = label(area.at(0.0, 0.0).moved(0.0, top / 2.0 - 1.0), title).start().bold();
@@ -169,7 +173,7 @@ fn held(state: &State, batch: Batch, group: GroupId, note: &str, width: f64) -> 
         1 => note.to_owned(),
         count => format!("+{} more", count - 1),
     };
-    tile(state.message(batch.partition, batch.next), width)
+    Tile::new(name(state, state.message(batch.partition, batch.next), width))
         .note(note)
         .colour(colour(group))
         .fill(Fill::Solid)

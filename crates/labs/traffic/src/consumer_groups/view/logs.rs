@@ -1,13 +1,13 @@
 //! The topic: each partition's latest messages, and below them each group's committed offset and lag.
 
 use super::layout::Layout;
-use super::{Frame, colour, tile};
-use crate::consumer_groups::messages::Fact;
+use super::{Frame, colour, name};
 use crate::consumer_groups::names::GroupId;
 use crate::consumer_groups::params::Mistake;
 use crate::consumer_groups::state::State;
 use widgets::circle::Place;
-use widgets::diagram::{Colour, Fill, Icon, Rect, Size, glide, icon, label};
+use widgets::diagram::text::abbreviate;
+use widgets::diagram::{Colour, Fill, Icon, Rect, Size, Tile, glide, icon, label};
 use widgets::path::path;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -31,19 +31,16 @@ pub(super) fn place(state: &State, layout: &Layout, partition: u8, offset: u32) 
 fn heading(frame: &Frame<'_>, layout: &Layout) -> Tag {
     let (area, partitions) = (layout.heading, frame.state.partitions());
     let side = layout.canvas.pick(30.0, 22.0);
-    let hash = lab_kit::play::facts(frame).find_map(|fact| match fact {
-        Fact::Appended { message, .. } => {
-            let (key, partition) = (&message.key, message.key.partition(partitions));
-            Some(format!(
-                "hash({key}) mod {partitions} = {}{partition}",
-                layout.canvas.pick("partition ", "")
-            ))
-        }
-        _ => None,
-    });
     let line = |down, text: String| {
         label(area.at(0.0, down).moved(side + 10.0, 0.0), text).start().size(layout.size())
     };
+    let room = area.width - side - 12.0;
+    let hash = frame.state.totals.0.newest.map(|(partition, offset)| {
+        let key = &frame.state.message(partition, offset).key;
+        let (partition, word) = (key.partition(partitions), layout.canvas.pick("partition ", ""));
+        let hash = |key: &str| format!("hash({key}) mod {partitions} = {word}{partition}");
+        hash(&abbreviate(&key.0, &[], |key| line(0.0, hash(key)).width() <= room))
+    });
     let hash = match partitions {
         1 => "all messages go to one log".to_owned(),
         _ => hash.unwrap_or_else(|| "a key’s hash picks its partition".to_owned()),
@@ -66,7 +63,7 @@ fn heading(frame: &Frame<'_>, layout: &Layout) -> Tag {
         .child(icon(Icon::Queue, area.at(0.0, 0.5).moved(side / 2.0 + 2.0, 0.0), side))
         .child(title)
         .maybe(mistake)
-        .child(line(0.72, hash).within(area.width - side - 12.0, 1))
+        .child(line(0.72, hash).within(room, 1))
 }
 
 fn row(state: &State, layout: &Layout, partition: u8) -> Tag {
@@ -98,13 +95,19 @@ fn message(state: &State, layout: &Layout, partition: u8, offset: u32) -> Tag {
         (state.message(partition, offset), place(state, layout, partition, offset));
     let is_lost =
         state.group_ids().any(|group| state.lost(group, partition).any(|lost| lost == offset));
+    let (whole, short) = (message.to_string(), name(state, message, slot.width));
+    // The whole name is a tooltip, and the mark on the user's message finds the tile by it.
+    let cover = (short != whole).then(|| {
+        tag!(rect, width: slot.width, height: slot.height, fill: "transparent")
+            .child(tag!(title).text(whole))
+    });
     let tile = match is_lost {
-        true => tile(message, slot.width).note("skipped").colour(Colour::Lost),
-        false => tile(message, slot.width).note(format!("offset {offset}")).fill(Fill::Outline),
+        true => Tile::new(short).note("skipped").colour(Colour::Lost),
+        false => Tile::new(short).note(format!("offset {offset}")).fill(Fill::Outline),
     };
     let named = tag!(g, role: "img", "aria-label": format!("{message}, offset {offset} of partition {partition}"));
     let drawn = tile.size(layout.size()).draw(Rect { x: 0.0, y: 0.0, ..slot });
-    glide(slot.at(0.0, 0.0)).key(offset.to_string()).child(named.child(drawn))
+    glide(slot.at(0.0, 0.0)).key(offset.to_string()).child(named.child(drawn).maybe(cover))
 }
 
 /// A pointer at a group's committed offset, and a bar from there to the end of the log.

@@ -7,6 +7,7 @@ mod logs;
 use super::messages::{Action, Fact};
 use super::names::{GroupId, Message};
 use super::params::ConsumerGroups;
+use super::state::State;
 use kernel::Tone;
 use lab_kit::Lab;
 use lab_kit::view::stage::layout::Places;
@@ -14,12 +15,16 @@ use lab_kit::view::stage::{Node, Shown, draw};
 use lab_kit::view::{Scene, View};
 use layout::Layout;
 use widgets::circle::Place;
-use widgets::diagram::{Canvas, Colour, Rect, Size, Tile, label};
+use widgets::diagram::text::abbreviate;
+use widgets::diagram::{Canvas, Colour, Rect, Size, label};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Html;
 
 type Frame<'a> = kernel::Frame<'a, ConsumerGroups>;
+
+/// No partition shows more messages.
+const IN_SIGHT: usize = 5;
 
 /// A group's colour. Green, amber and red are left for how things stand.
 const fn colour(group: GroupId) -> Colour {
@@ -64,14 +69,17 @@ fn headline(frame: &Frame<'_>, canvas: Canvas) -> Tag {
     words.caption().bold().colour(tone.into()).size(size).within(width, 2).draw()
 }
 
-/// A message's tile for a width. A long key is shortened, so that the number stays.
-fn tile(message: &Message, width: f64) -> Tile {
-    let (mut key, mut name) = (message.key.to_string(), message.to_string());
-    while Size::Small.fitting(&[&name], width - 4.0).is_none() && key.chars().count() > 1 {
-        key.pop();
-        name = format!("{key}…#{}", message.number);
+/// A message's name for a tile of a width. A long key is shortened, so that it differs from the other keys in sight.
+fn name(state: &State, message: &Message, width: f64) -> String {
+    let name = |key: &str| format!("{key} #{}", message.number);
+    let fits = |key: &str| Size::Small.fitting(&[&name(key)], width - 4.0).is_some();
+    if fits(&message.key.0) {
+        return message.to_string();
     }
-    Tile::new(name)
+    let stored = state.logs.iter().flat_map(|log| log.iter().rev().take(IN_SIGHT));
+    let processed = state.totals.0.results.iter().flatten().map(|(message, _)| message);
+    let keys = Vec::from_iter(stored.chain(processed).map(|message| &*message.key.0));
+    name(&abbreviate(&message.key.0, &keys, fits))
 }
 
 /// The things that can be pressed, each with its menu and its area: topic, groups and consumers.
@@ -97,4 +105,39 @@ fn menus(frame: &Frame<'_>, layout: &Layout) -> Vec<(Node, Rect)> {
         menus.push((node(format!("C{own}"), &is_own), groups::place(state, layout, own)));
     }
     menus
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use lab_kit::presses::pressed;
+    use lab_kit::testing::entry;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn keys_that_differ_have_names_that_differ_and_fit() {
+        for pattern in
+            ["customer-00*", "user-100*", "*-customer", "order-*-2027", "東京都の顧客*号店"]
+        {
+            let presses =
+                ["1", "2", "3"].map(|it| ["publish ", &pattern.replace('*', it)].concat());
+            let (run, _) = pressed(
+                entry::<ConsumerGroups>(),
+                "publish",
+                &presses.each_ref().map(String::as_str),
+            );
+            let state = lab_kit::play::frame::<ConsumerGroups>(run.machine()).unwrap().state;
+            for screen in [320, 920] {
+                let width = Layout::new(Canvas::of(screen), state).slot(0, 0).width;
+                let names = BTreeSet::from_iter(
+                    state.logs.iter().flatten().map(|it| name(state, it, width)),
+                );
+                assert_eq!(names.len(), 3, "{names:?}");
+                assert!(
+                    names.iter().all(|it| Size::Small.fitting(&[it], width - 4.0).is_some()),
+                    "{names:?}"
+                );
+            }
+        }
+    }
 }
