@@ -156,7 +156,8 @@ impl Lab for LoadBalancing {
     };
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
-        Ok(LoadBalancing::read(params))
+        let model = LoadBalancing::read(params);
+        if model.by_hand { model.without_load() } else { Ok(model) }
     }
 
     fn concerns(&self, law: &str) -> bool {
@@ -164,10 +165,7 @@ impl Lab for LoadBalancing {
     }
 
     fn is_over(&self, state: &State) -> bool {
-        let is_known = |(at, on)| self.passes(on) != state.balancer.is_out(at);
-        (self.load == 0 || (1..=state.asked).contains(&self.requests))
-            && state.sums.0.delivered == state.asked
-            && state.servers.iter().enumerate().all(is_known)
+        !self.by_hand && self.is_settled(state)
     }
 
     fn summary(&self, state: &State) -> String {

@@ -1,5 +1,6 @@
 //! Events, user actions and facts. Servers and clients are numbered from 1.
 
+use super::by_hand::SERIES;
 use kernel::Tone::{Lost, Ok, Wait};
 use kernel::{About, Aim, Allowance, Budget, Sense, Span};
 use std::fmt;
@@ -80,6 +81,7 @@ kernel::worded! {
         Crash { server: u8 } = Aim::at(node(server)).for_one(CRASHES).or_by_chance(), "Crash server {server}";
         Fail { server: u8 } = Aim::at(node(server)).for_one(BUGS), "Make server {server} fail fast";
         Restart { server: u8 } = Aim::at(node(server)).or_by_chance(), "Restart server {server}";
+        Series = Aim::default(), "Send {SERIES} GETs";
     }
 }
 

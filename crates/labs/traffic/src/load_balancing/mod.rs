@@ -7,6 +7,7 @@
 //! builds on it: `card.rs`, `play.rs`, `story.rs`, `questions.rs`, `lesson.md`, `view/` and `real.rs`.
 
 // The algorithm.
+mod by_hand;
 mod messages;
 mod model;
 mod params;
@@ -14,7 +15,6 @@ mod properties;
 mod rules;
 
 // The teaching.
-mod by_hand;
 mod card;
 mod coverage;
 mod metrics;

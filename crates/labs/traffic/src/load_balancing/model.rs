@@ -1,9 +1,11 @@
 //! The rules as a model: what starts them, and what is read off their state.
 
+use super::by_hand::Series;
 use super::messages::{Action, BALANCER, BUDGETS, Event, Fact, at};
 use super::params::{LoadBalancing, Probe, RequestDraws, exponential};
 use super::rules::{Mode, Server, State, Sums};
 use kernel::{Allowance, Aside, Cx, Figure, Law, Metric, Model, NodeStatus, Row, Search, Span};
+use lab_kit::play::ByHand;
 
 /// So many servers have cards and actions. A larger system is drawn as columns.
 pub const FEW: u8 = 6;
@@ -36,6 +38,7 @@ impl Model for LoadBalancing {
             asked: 0,
             turns: 0,
             sums: Aside::default(),
+            series: if self.by_hand { ByHand::new(Series::default()) } else { ByHand::default() },
         };
         state.servers[0].sleeping = 0;
         (1..=self.servers).for_each(|server| self.count(&mut state, server, true));
@@ -49,6 +52,7 @@ impl Model for LoadBalancing {
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Self>) {
         match event {
+            Event::Next if self.by_hand => self.continue_series(state, cx),
             Event::Next => {
                 let is_post =
                     cx.chance(RequestDraws::Method.of(state.asked + 1, 0), self.posts, 100);
@@ -79,6 +83,7 @@ impl Model for LoadBalancing {
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
         match action {
             Action::Get | Action::Post => self.ask(state, action == Action::Post, cx),
+            Action::Series => self.begin_series(state, cx),
             Action::Crash { server } => {
                 cx.tell(Fact::Crashed { server });
                 self.stop(state, server, Mode::Crashed, cx);
@@ -96,6 +101,7 @@ impl Model for LoadBalancing {
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
+        out.extend(self.by_hand.then_some(Action::Series));
         out.extend([Action::Get, Action::Post]);
         for (server, on) in (1..=FEW).zip(&state.servers) {
             match on.mode {
@@ -156,5 +162,15 @@ impl Model for LoadBalancing {
             ]
         };
         (1..=FEW).zip(&state.servers).filter(|_| self.servers <= FEW).flat_map(rows).collect()
+    }
+}
+
+impl LoadBalancing {
+    /// Whether all requests so far have ended, no load brings more, and health checks have nothing to find.
+    pub(super) fn is_settled(&self, state: &State) -> bool {
+        let is_known = |(at, on)| self.passes(on) != state.balancer.is_out(at);
+        (self.load == 0 || (1..=state.asked).contains(&self.requests))
+            && state.sums.0.delivered == state.asked
+            && state.servers.iter().enumerate().all(is_known)
     }
 }

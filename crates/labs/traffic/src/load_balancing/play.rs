@@ -1,15 +1,14 @@
 //! The three steps of *Play*: send requests, crash the server of one, and ask whether a crash can make a GET fail.
 
-use super::by_hand::{ByHand, ended};
+use super::by_hand::ended;
 use super::messages::{Action, End, Event, Fact, at};
 use super::model::FEW;
 use super::params::{LoadBalancing, Mistake, POLICIES};
 use super::rules::{Mode, State};
 use balance::Policy;
 use kernel::{Frame, Machine, Model, Span, Tone};
-use lab_kit::Lab;
 use lab_kit::measure::numbers::{list, stopwatch};
-use lab_kit::play::{AnyDriver, Extended, Outcome, Play, Script, Switch, extended, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, Switch, facts, frame};
 use std::ops::RangeInclusive;
 
 pub const PLAY: Play = Play {
@@ -19,7 +18,6 @@ pub const PLAY: Play = Play {
     by_hand_params: &[
         "policy", "speed", "mistake", "servers", "probe", "interval", "fall", "rise", "wire",
     ],
-    driver: Some(AnyDriver::of::<Extended<ByHand>>()),
     buttons: &["get", "series|post"],
     switch: Some(Switch {
         param: "policy",
@@ -29,8 +27,9 @@ pub const PLAY: Play = Play {
         ],
     }),
     outcome,
-    is_idle: Some(|machine| extended::<ByHand>(machine).is_some_and(|(frame, _)| is_idle(&frame))),
+    is_idle: Some(|machine| frame(machine).is_some_and(|frame| is_idle(&frame))),
     fault,
+    repair: "restart ",
     question: "get",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -38,22 +37,27 @@ pub const PLAY: Play = Play {
 
 /// Only health checks are left, and they have nothing to find.
 fn is_idle(frame: &Frame<'_, LoadBalancing>) -> bool {
-    frame.model.is_over(frame.state) && !frame.event_queue.contains(&Event::Next)
+    frame.model.by_hand
+        && frame.model.is_settled(frame.state)
+        && !frame.event_queue.contains(&Event::Next)
 }
 
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
     }
-    let busy = |machine: &dyn Machine| {
-        let servers = &extended::<ByHand>(machine)?.0.state.servers;
-        (1..).zip(servers).find_map(|(server, on)| (!on.queue.is_empty()).then_some(server))
-    };
-    script.settle()?;
-    script.act(&Action::Get.text())?;
-    script.until::<Extended<ByHand>>(|frame| frame.state.0.longest() > 0)?;
-    script.act(&Action::Crash { server: busy(script.machine())? }.text())?;
-    Some("Crash a server mid-request".to_owned())
+    // A server that fails fast has no work to lose, so the GETs go on until one reaches another.
+    for _ in 0..FEW {
+        script.settle()?;
+        script.act(&Action::Get.text())?;
+        script.until::<LoadBalancing>(|frame| frame.state.longest() > 0)?;
+        let mut servers = (1..).zip(&script.frame::<LoadBalancing>()?.state.servers);
+        let (server, _) = servers.find(|(_, on)| !on.queue.is_empty())?;
+        if script.act(&Action::Crash { server }.text()).is_some() {
+            return Some("Crash a server mid-request".to_owned());
+        }
+    }
+    None
 }
 
 fn plain_fault(_: &LoadBalancing, state: &State) -> Option<Action> {
@@ -62,9 +66,8 @@ fn plain_fault(_: &LoadBalancing, state: &State) -> Option<Action> {
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
-    let own = ByHand::default();
-    let (frame, by_hand) = extended::<ByHand>(machine).or_else(|| Some((frame(machine)?, &own)))?;
-    let (state, numbers) = (frame.state, by_hand.latest(frame.state));
+    let frame = frame::<LoadBalancing>(machine)?;
+    let (state, numbers) = (frame.state, frame.state.latest());
     let is_change = |it: &Fact| {
         matches!(it, Fact::Crashed { .. } | Fact::Failing { .. } | Fact::Restarted { .. })
     };
@@ -76,17 +79,36 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         return Some(Outcome::pending(&text));
     }
     let latest = facts(&frame).find(|fact| is_change(fact) || ended(fact).is_some())?;
-    Some(match ended(latest) {
-        None => Outcome::of_change(&frame.model.say(latest), "Send a GET."),
+    let mut outcome = match ended(latest) {
+        None => return Some(Outcome::of_change(&frame.model.say(latest), "Send a GET.")),
         Some(_) if numbers.start() < numbers.end() => of_series(&frame, numbers),
         Some(_) => of_request(&frame, latest)?,
-    })
+    };
+    let model = frame.model;
+    let has_moved = (model.mistake, model.policy) == (Mistake::Modulo, Policy::IpHash)
+        && state.balancer.pool().len() < state.servers.len();
+    if has_moved {
+        outcome.text +=
+            " The hash is taken modulo fewer servers, so clients of healthy servers can move too.";
+    }
+    if outcome.tone == Tone::Ok && (has_moved || draws_turns(model)) {
+        outcome.tone = Tone::Wait;
+    }
+    if state.servers.iter().all(|on| on.mode != Mode::Healthy) {
+        outcome.text += &format!(" Press “{}”.", Action::Restart { server: 1 }.words());
+    }
+    Some(outcome)
+}
+
+fn draws_turns(model: &LoadBalancing) -> bool {
+    model.mistake == Mistake::RandomTurns && model.takes_turns()
 }
 
 /// The policy, at the start of a sentence.
 fn by(model: &LoadBalancing) -> String {
     match model.policy {
         Policy::Random => "At random".to_owned(),
+        _ if draws_turns(model) => "At random instead of in turn".to_owned(),
         policy => ["By ", POLICIES[policy as usize]].concat(),
     }
 }
@@ -246,5 +268,27 @@ mod tests {
                 .ends_with("does not retry, so you got an error.")
         );
         assert!(sentence("send", &[BREAK; 3]).contains("No other server could answer"));
+    }
+
+    #[test]
+    fn without_a_healthy_server_the_sentence_points_at_the_repair() {
+        let lab = entry::<LoadBalancing>();
+        let (run, text) = pressed(lab, "send", &[BREAK; 3]);
+        assert!(text.ends_with(&format!("Press “{}”.", lab.repair(run.machine()).unwrap().label)));
+    }
+
+    #[test]
+    fn the_fault_passes_over_a_server_that_fails_fast() {
+        assert!(
+            sentence("send", &["fail 1", BREAK]).starts_with("Server 2 crashed while it had GET 2")
+        );
+    }
+
+    #[test]
+    fn random_turns_are_not_called_round_robin() {
+        assert!(
+            sentence("send&mistake=random-turns", &["series"])
+                .starts_with("At random instead of in turn, the")
+        );
     }
 }

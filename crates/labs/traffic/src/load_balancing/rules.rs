@@ -1,10 +1,12 @@
 //! The state, and what becomes of a request.
 
+use super::by_hand::Series;
 use super::messages::{End, Event, Fact, Id, at};
 use super::params::{LoadBalancing, Mistake, Probe, RequestDraws, address, exponential, home};
 use crate::latencies::Latencies;
 use balance::{Balancer, Policy, Thresholds, Tries};
 use kernel::{Aside, Model, Span, Time};
+use lab_kit::play::ByHand;
 use std::collections::VecDeque;
 
 type Cx<'a> = kernel::Cx<'a, LoadBalancing>;
@@ -27,6 +29,7 @@ pub struct State {
     /// Those of them in the present round of turns.
     pub turns: u16,
     pub sums: Aside<Sums>,
+    pub series: ByHand<Series>,
 }
 
 #[derive(Clone, Debug, Default)]

@@ -17,20 +17,9 @@ use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab};
 use proxies::Proxies;
 use results::Results;
-use std::ops::RangeInclusive;
 use widgets::diagram::Canvas;
 use widgets::legend::Sign;
 use yew::Html;
-
-/// The rows, with what became of the requests of these numbers.
-pub(super) fn by_hand(
-    frame: &Frame<'_, LoadBalancing>,
-    scene: &Scene,
-    numbers: RangeInclusive<u32>,
-) -> Html {
-    let (summary, results) = (frame.model.summary(frame.state), Results::of(frame, numbers));
-    rows::rows(frame, Canvas::of(scene.width), summary, &scene.callbacks, Some(&results))
-}
 
 impl View for LoadBalancing {
     const STYLE: &'static str = include_str!("../style.css");
@@ -42,7 +31,8 @@ impl View for LoadBalancing {
         if frame.model.servers > FEW {
             canvas.svg(summary).child(columns::columns(frame, canvas)).into()
         } else {
-            rows::rows(frame, canvas, summary, &scene.callbacks, None)
+            let results = frame.model.by_hand.then(|| Results::of(frame, frame.state.latest()));
+            rows::rows(frame, canvas, summary, &scene.callbacks, results.as_ref())
         }
     }
 
