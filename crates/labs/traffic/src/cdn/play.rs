@@ -14,11 +14,26 @@ pub const PLAY: Play = Play {
     param: "edges",
     buttons: &["ask 1 1", "ask 4 1", "publish 1"],
     outcome,
+    refusal,
     fault,
+    repair: "mend|revive |start |free ",
     question: "old",
     tested: super::story::TESTED,
     ..Play::NONE
 };
+
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let why = match Action::read(action)? {
+        Action::Ask(..) if frame::<Cdn>(machine)?.model.visits_per_s > 0 => {
+            "Visitors send requests by themselves here. To send your own, set “requests” to 0."
+        }
+        Action::Ask(..) => {
+            "With fewer than two edges, Ada and Raj share one cache, or none. Raise “edges” to 2."
+        }
+        _ => return None,
+    };
+    Some(why.to_owned())
+}
 
 fn deliveries<'a>(frame: &Frame<'a, Cdn>) -> impl Iterator<Item = &'a Delivery> + use<'a> {
     facts(frame)
@@ -63,17 +78,27 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
             Outcome::pending(&format!("{who}’s request for {what} is on its way.")).marking(who),
         );
     }
+    if let Some(purge) = frame.state.purges.first() {
+        return Some(Outcome::pending(&format!(
+            "The purge of {} is on its way to the caches.",
+            object(purge.object)
+        )));
+    }
     facts(&frame).find_map(|fact| {
         Some(match *fact {
             Fact::Got(ref delivery) => answered(&frame, delivery).marking(person(delivery.who)),
             Fact::Failed(who, what) => {
                 let (who, what) = (person(who), object(what));
+                let (is, advice) = match frame.state.origin {
+                    Health::Down => ("is", format!(" Press “{}”.", words::name_action(frame.model, Action::Mend))),
+                    _ => ("was", String::new()),
+                };
                 let text = format!(
-                    "{who} did not get {what}: the origin is down, and no edge had a usable copy."
+                    "{who} did not get {what}: the origin {is} down, and no cache on the way had a usable copy.{advice}"
                 );
                 Outcome::new(Tone::Lost, &text).marking(who)
             }
-            Fact::Published(..) => Outcome::of_change(
+            Fact::Published(..) if frame.model.edges > 0 => Outcome::of_change(
                 &words::say(frame.model, fact),
                 "No edge is told, so an old copy stays until its TTL ends. Ask for it.",
             ),
@@ -101,7 +126,8 @@ fn answered(frame: &Frame<'_, Cdn>, delivery: &Delivery) -> Outcome {
         .iter()
         .find(|item| item.object == delivery.object)
         .map_or(0, |item| item.version);
-    let upstream = if model.has_shield { "through the shield" } else { "from the origin" };
+    let has_shield = model.shield().is_some_and(|shield| state.site(shield).is_up);
+    let upstream = if has_shield { "through the shield" } else { "from the origin" };
     let (tone, text) = match delivery.how {
         _ if region < model.edges && !state.site(region).is_up => {
             let before = deliveries(frame)
@@ -111,8 +137,9 @@ fn answered(frame: &Frame<'_, Cdn>, delivery: &Delivery) -> Outcome {
                 .map(|it| format!(", and not {} ms as before", ms(it.took)))
                 .unwrap_or_default();
             let home = site(model, region);
+            let old = if delivery.version < newest { "an old version of " } else { "" };
             let text = format!(
-                "{home} is down, but {who} still got {what}: {source} took over. That took {took} ms{before}."
+                "{home} is down, but {who} still got {old}{what}: {source} took over. That took {took} ms{before}."
             );
             (Tone::Wait, text)
         }
@@ -157,7 +184,8 @@ fn answered(frame: &Frame<'_, Cdn>, delivery: &Delivery) -> Outcome {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lab_kit::presses::sentence;
+    use lab_kit::presses::{BREAK, pressed, sentence};
+    use lab_kit::testing::entry;
 
     #[test]
     fn only_an_edge_fetches_from_the_origin() {
@@ -167,5 +195,17 @@ mod tests {
         );
         let with_edges = sentence::<Cdn>("ask", &["ask 4 1"]);
         assert!(with_edges.contains("the edge in Singapore had to fetch it from the origin"));
+    }
+
+    #[test]
+    fn each_fault_has_its_repair_and_a_failed_request_points_at_it() {
+        let repair = |presses: &[&str]| {
+            let (run, text) = pressed(entry::<Cdn>(), "ask", presses);
+            (entry::<Cdn>().repair(run.machine()).unwrap().label, text)
+        };
+        assert_eq!(repair(&[BREAK]).0, "Start Frankfurt");
+        assert_eq!(repair(&["clog 1"]).0, "Fix the links of Europe");
+        let (button, text) = repair(&[BREAK; 3]);
+        assert!(text.ends_with(&format!("Press “{button}”.")), "{text}");
     }
 }

@@ -62,11 +62,6 @@ impl Model for RateLimiter {
                 let half = self.tenths(5);
                 let late = Span::micros(cx.now().as_micros() % half.as_micros());
                 cx.after(half - late, Event::Clock);
-                let has_edges =
-                    self.has(Algorithm::FixedWindow) || self.has(Algorithm::SlidingCounter);
-                if has_edges && now == rule.edge(now) {
-                    cx.tell(Fact::NewWindow);
-                }
             }
             Event::Stream(nth) => {
                 self.judge(state, cx);
@@ -173,6 +168,12 @@ impl RateLimiter {
         for lane in &mut state.lanes {
             lane.limiters.iter_mut().for_each(|limiter| limiter.expire(&rule, now));
             lane.observer.advance(&rule, now);
+        }
+        // A request at the edge may come before the clock's step, and the new window counts it.
+        let has_edges = self.has(Algorithm::FixedWindow) || self.has(Algorithm::SlidingCounter);
+        if has_edges && now == rule.edge(now) && now != state.record.0.edge {
+            state.record.0.edge = now;
+            cx.tell(Fact::NewWindow);
         }
         now
     }

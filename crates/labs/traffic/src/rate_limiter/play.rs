@@ -1,12 +1,13 @@
 //! The three steps of *Play*: send requests, aim two bursts at a reset, and ask whether twice the limit can pass.
 
-use super::messages::{Action, Event};
+use super::messages::{Action, Event, Fact};
 use super::params::{Mistake, RateLimiter, Traffic};
+use super::properties::keeps_bound;
 use super::record::Press;
 use crate::limits::{Algorithm, Decision};
 use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::{list, seconds};
-use lab_kit::play::{Outcome, Play, Script, frame};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
     preset: "by-hand",
@@ -127,18 +128,25 @@ fn of_requests(frame: &Frame<'_, RateLimiter>, press: &Press) -> Outcome {
             format!("of your {all} requests, {first} accepted {most}, and {last} accepted {least}")
         }
     };
+    let exceeds = |it: &Algorithm| accepted(*it) > 0 && keeps_bound(lab, frame.state, *it).is_err();
+    let is_too_many = most > lab.limit || lab.algorithms().iter().any(exceeds);
+    let has_first_burst = facts(frame).any(|fact| {
+        matches!(fact, Fact::Judged { number, decisions }
+            if *number == press.sent + lab.limit && !decisions.contains(&Some(Decision::Refuse)))
+    });
     let leaky = Algorithm::LeakyBucket as usize;
     let (is_over, why) =
         match (lab.mistake, record.totals[leaky].delayed - press.totals[leaky].delayed) {
-            (Mistake::ReadThenWrite, _) if most > lab.limit => {
+            (Mistake::ReadThenWrite, _) if is_too_many => {
                 (true, " Requests read the count before it was written.".to_owned())
             }
-            (Mistake::CountAlone, _) if most > lab.limit && lab.servers > 1 => {
+            (Mistake::CountAlone, _) if is_too_many && lab.servers > 1 => {
                 (true, " Each server counts alone.".to_owned())
             }
-            _ if is_straddle && least == most && most < all => {
-                (false, " The first burst still counted when the second came.".to_owned())
-            }
+            _ if is_straddle && least == most && most < all => match has_first_burst {
+                true => (false, " The first burst still counted when the second came.".to_owned()),
+                false => (false, " The limit left no room for your whole first burst.".to_owned()),
+            },
             (_, 1..) if all == 1 => {
                 (false, " The leaky bucket delays it, to keep an even rate.".to_owned())
             }
@@ -198,5 +206,23 @@ mod tests {
             sentence("by-hand&algorithm=sliding-log", &[BREAK])
                 .contains("The first burst still counted")
         );
+    }
+
+    #[test]
+    fn the_log_begins_a_window_before_the_requests_that_it_counts() {
+        let (run, _) = pressed(entry::<RateLimiter>(), "by-hand", &[BREAK]);
+        let log = run.log(256);
+        let edge = log.iter().find(|line| line.text.starts_with("request 6 ")).unwrap().at;
+        let mut at_edge = log.iter().filter(|line| line.at == edge).map(|line| &line.text);
+        assert_eq!(at_edge.next().unwrap(), "a new fixed window begins");
+        assert!(at_edge.all(|text| !text.contains("window begins")));
+    }
+
+    #[test]
+    fn the_sentence_names_the_cause_of_this_press() {
+        let late = sentence("by-hand&mistake=read-then-write", &["send-burst", "send"]);
+        assert!(late.ends_with("Requests read the count before it was written."), "{late}");
+        let full = sentence("by-hand", &["straddle", "send", "straddle"]);
+        assert!(full.ends_with("no room for your whole first burst."), "{full}");
     }
 }

@@ -26,18 +26,11 @@ pub const REFUSED: &str = "A request is refused";
 const ROUNDING_US: u64 = 1_000;
 
 pub const LAWS: &[Law<RateLimiter>] = &[
-    Law::always(TOKENS, |lab, state, _| keeps_rate(lab, state, TokenBucket, lab.tokens, 0)),
-    Law::always(LEAKY, |lab, state, _| {
-        keeps_rate(lab, state, LeakyBucket, 1 + lab.rule().delay, ROUNDING_US)
-    }),
-    Law::always(FIXED, |lab, state, _| {
-        let passes = observer(state, FixedWindow).map_or(0, |it| it.since_edge(&lab.rule()));
-        at_most(lab, passes, lab.limit, "since the window’s edge")
-    }),
-    Law::always(LOG, |lab, state, _| at_most(lab, recent(state, SlidingLog), lab.limit, WITHIN)),
-    Law::always(COUNTER, |lab, state, _| {
-        at_most(lab, recent(state, SlidingCounter), 2 * lab.limit - 1, WITHIN)
-    }),
+    Law::always(TOKENS, |lab, state, _| keeps_bound(lab, state, TokenBucket)),
+    Law::always(LEAKY, |lab, state, _| keeps_bound(lab, state, LeakyBucket)),
+    Law::always(FIXED, |lab, state, _| keeps_bound(lab, state, FixedWindow)),
+    Law::always(LOG, |lab, state, _| keeps_bound(lab, state, SlidingLog)),
+    Law::always(COUNTER, |lab, state, _| keeps_bound(lab, state, SlidingCounter)),
     Law::sometimes(TWICE, |lab, state, _| seen(recent(state, FixedWindow) >= 2 * lab.limit)),
     Law::sometimes(SAVED_UP, |lab, state, _| seen(recent(state, TokenBucket) > lab.limit)),
     Law::sometimes(MISJUDGED, |lab, state, _| seen(recent(state, SlidingCounter) > lab.limit)),
@@ -59,6 +52,19 @@ pub fn concerns(lab: &RateLimiter, law: &str) -> bool {
         LOG => lab.has(SlidingLog),
         COUNTER | MISJUDGED => lab.has(SlidingCounter),
         _ => true,
+    }
+}
+
+pub(super) fn keeps_bound(lab: &RateLimiter, state: &State, algorithm: Algorithm) -> Holds {
+    match algorithm {
+        TokenBucket => keeps_rate(lab, state, algorithm, lab.tokens, 0),
+        LeakyBucket => keeps_rate(lab, state, algorithm, 1 + lab.rule().delay, ROUNDING_US),
+        FixedWindow => {
+            let passes = observer(state, algorithm).map_or(0, |it| it.since_edge(&lab.rule()));
+            at_most(lab, passes, lab.limit, "since the window’s edge")
+        }
+        SlidingLog => at_most(lab, recent(state, algorithm), lab.limit, WITHIN),
+        SlidingCounter => at_most(lab, recent(state, algorithm), 2 * lab.limit - 1, WITHIN),
     }
 }
 

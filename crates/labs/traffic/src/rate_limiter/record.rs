@@ -22,6 +22,8 @@ pub struct Record {
     /// The waits of all requests that the leaky bucket has accepted.
     pub latencies: Latencies,
     pub(super) press: Option<Press>,
+    /// The start of the latest window that the log has announced.
+    pub(super) edge: Time,
 }
 
 /// The user's latest action, with the sums before it.

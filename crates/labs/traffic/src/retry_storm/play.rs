@@ -1,7 +1,7 @@
 //! The three steps of *Play*: send requests, pause their server, and ask whether the server can waste its work.
 
 use super::history::Counts;
-use super::messages::Action;
+use super::messages::{Action, Fact};
 use super::params::{Mitigation, RetryStorm};
 use super::round::Round;
 use kernel::{Frame, Machine, Model, Tone};
@@ -18,6 +18,11 @@ pub const PLAY: Play = Play {
         values: [(Mitigation::None as i64, "No fix"), (Mitigation::Deadline as i64, "Deadlines")],
     }),
     outcome,
+    refusal: |_, action| {
+        let why = "With several layers, one request alone can become hundreds of attempts. Send one request, or set \
+                   “Layers” to 1.";
+        (action == Action::Series.text()).then(|| why.to_owned())
+    },
     fault,
     question: "wasted",
     tested: super::story::TESTED,
@@ -42,6 +47,10 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let Some(request) = round.requests.last().filter(|_| round.planned > 0) else {
         return Some(match frame.state.is_paused {
             true => Outcome::pending("The server is paused."),
+            false if round.has_pause && !matches!(latest, Fact::Flushed { .. }) => Outcome::new(
+                Tone::Plain,
+                "The server paused, and works again. No request came during the pause, so none had to wait.",
+            ),
             false => Outcome::of_change(&frame.model.say(latest), "Send a request."),
         });
     };
@@ -191,5 +200,10 @@ mod tests {
                 "{mitigation}"
             );
         }
+    }
+
+    #[test]
+    fn a_pause_without_a_request_harms_none() {
+        assert!(sentence("send", &["pause"]).contains("No request came during the pause"));
     }
 }
