@@ -64,6 +64,11 @@ impl Clock {
         self.error_us == 0 && self.pace == Pace::Steady
     }
 
+    /// Whether it is stopped.
+    pub fn is_frozen(&self) -> bool {
+        matches!(self.pace, Pace::Frozen { .. })
+    }
+
     /// How it runs.
     pub fn pace(&self) -> Pace {
         self.pace

@@ -51,7 +51,11 @@ impl Snowflake {
         }
         worker.waiting += count;
         cx.record(|now| worker.past.0.since.extend(std::iter::repeat_n(now, count.into())));
+        let stall = worker.stall;
         self.serve(state, 0, cx);
+        if stall.is_some() && stall == state.workers[0].stall {
+            cx.tell(Fact::Queued { worker: 0, waiting: waiting(state) });
+        }
     }
 
     /// A worker answers its waiting requests, as far as it can.
@@ -63,10 +67,11 @@ impl Snowflake {
         }
         let worker = &mut state.workers[usize::from(at)];
         let before = worker.stall;
+        worker.held.0.take_if(|_| !worker.clock.is_frozen());
         worker.stall = stall.map(|(why, _)| why);
         match (before, stall) {
             (None, Some((why, _))) => {
-                cx.record(|now| worker.past.0.stalled = now);
+                cx.record(|now| (worker.past.0.stalled, worker.past.0.cause) = (now, Some(why)));
                 cx.tell(Fact::Stalled { worker: at, why });
             }
             (Some(before), Some((why, _))) if before != why => {
@@ -81,7 +86,9 @@ impl Snowflake {
         }
         if let Some((_, wait)) = stall {
             cx.cancel(&Event::Wake(at));
-            cx.after(wait, Event::Wake(at));
+            if !worker.waits_for_user() {
+                cx.after(wait, Event::Wake(at));
+            }
         }
     }
 
@@ -97,11 +104,14 @@ impl Snowflake {
         if let Some(instant) = worker.not_before.filter(|instant| *instant > now) {
             return Some((Stall::Recovering, instant.since(now)));
         }
-        let reading = worker.clock.reading(now, self.bound);
+        let reading = self.reading(worker, now);
         let last = worker.last.map(|id| self.last(id));
         let (last, answer) = rule::next(last, self.ticks(reading), self.policy, self.bounds());
         worker.last = last.map(|id| self.stamp(id));
-        let until = |ticks| worker.clock.until(self.beginning(ticks), now, self.bound);
+        let until = |ticks| match worker.held.0 {
+            Some(held) => self.beginning(ticks).0.since(held.0),
+            None => worker.clock.until(self.beginning(ticks), now, self.bound),
+        };
         match answer {
             Answer::Exhausted { until: ticks } => return Some((Stall::Exhausted, until(ticks))),
             Answer::Behind { until: ticks } => return Some((Stall::Behind, until(ticks))),
@@ -142,11 +152,11 @@ impl Snowflake {
         let parts = Parts { worker: u64::from(worker.number), ..self.parts(stamp) };
         let id =
             self.layout.pack(parts).expect("the rule and the parameters keep within the fields");
-        let error_us = worker.clock.error_us(now, self.bound);
+        let error_us = self.ahead_us(self.reading(worker, now), now);
         let before = worker.top;
         worker.top = worker.top.max(Some(stamp));
         let last = worker.past.0.memory.replace(stamp);
-        worker.past.0.id = Some(id);
+        (worker.past.0.id, worker.past.0.made_at) = (Some(id), now);
         worker.past.0.made += 1;
         let number = usize::from(worker.number);
         let twin = state.ledgers[number].note(stamp.at, stamp.sequence, at);

@@ -24,6 +24,7 @@ mod bulk;
 mod clock;
 mod disorder;
 mod fact;
+mod held_clock;
 mod issuing;
 mod model;
 mod overtaking;

@@ -61,6 +61,8 @@ pub struct History {
     pub disorder: Disorder,
     /// How many ids were made.
     pub made: u64,
+    /// How many of them were made before the user's latest action, and how many of those are duplicates.
+    pub before_action: (u64, u64),
     /// How many requests were refused because a clock was behind.
     pub refused: u64,
     /// How many requests found a full queue, a worker that was down, or a timestamp that had run out.
@@ -110,10 +112,11 @@ impl Snowflake {
 
     /// Drops what can no longer affect the run, so that equivalent states compare equal.
     fn canonicalize(&self, state: &mut State, now: Time) {
-        // No clock reads less than this from now on.
+        // No running clock reads less than this from now on.
         let oldest = self.tick_of(Reading(now));
         for worker in &mut state.workers {
             worker.clock.settle(now, self.bound);
+            let oldest = worker.held.0.map_or(oldest, |held| oldest.min(self.tick_of(held)));
             worker.last = worker.last.filter(|id| id.at >= oldest);
             worker.top = worker.top.filter(|id| id.at >= oldest);
             worker.not_before = worker.not_before.filter(|instant| *instant > now);
@@ -126,8 +129,10 @@ impl Snowflake {
                 Restart::Forgets | Restart::WaitsATick => oldest,
             };
             let holders = state.workers.iter().filter(|worker| worker.number == number);
-            let floor = holders.map(last).min();
-            ledger.settle(oldest, floor);
+            let floor = holders.clone().map(last).min();
+            let holdable = holders.filter(|_| self.is_by_hand() && state.load == 0);
+            let holdable = holdable.map(|worker| self.first_holdable(worker, now));
+            ledger.settle(holdable.fold(oldest, Reading::min), floor);
         }
     }
 }
@@ -190,6 +195,7 @@ impl Model for Snowflake {
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
+        state.past.0.before_action = (state.past.0.made, state.past.0.doubled);
         self.act(state, action, cx);
         let now = cx.now();
         self.canonicalize(state, now);

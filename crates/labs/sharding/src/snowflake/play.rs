@@ -1,10 +1,10 @@
 //! The three steps of *Play*: make an id, give two workers one worker id, and ask what else can repeat an id.
 
 use super::action::Action;
-use super::fact::{Fact, IssuedId};
-use super::issuing::waiting;
+use super::fact::{ClockChange, Fact, IssuedId};
 use super::model::{Snowflake, State};
 use super::words::{self, letter, ms, worker};
+use super::worker::{Stall, Worker};
 use kernel::{Frame, Machine, Span, Tone};
 use lab_kit::measure::numbers::{counted, list};
 use lab_kit::play::{LabLink, Outcome, Play, Script, facts, frame};
@@ -16,7 +16,9 @@ pub const PLAY: Play = Play {
     buttons: &["ask:0", "burst:5000", "ask:1"],
     onward: Some(LabLink { slug: "blog", text: "Use such ids in a blog" }),
     outcome,
+    refusal,
     fault,
+    repair: "restart:|thaw:|number:|sync:",
     question: "shared-id",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -44,24 +46,109 @@ fn plain_fault(_: &Snowflake, state: &State) -> Option<Action> {
     others.find(|(_, number)| *number != first).map(|(at, _)| Action::Number(at, first))
 }
 
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let Frame { model, state, .. } = frame::<Snowflake>(machine)?;
+    match Action::read(action)? {
+        Action::Burst(_) => Some(format!(
+            "Worker A already holds back {}, and its queue limit is {}. {}",
+            counted(state.workers[0].waiting, "request"),
+            model.room,
+            if state.workers[0].is_stopped() {
+                START_CLOCK
+            } else {
+                "Wait until it has answered them."
+            }
+        )),
+        Action::Ask(at) => {
+            Some(format!("There is no {}. Raise the parameter “workers”.", worker(at)))
+        }
+        _ => None,
+    }
+}
+
+const START_CLOCK: &str = "Start its clock again.";
+
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<Snowflake>(machine)?;
+    let Frame { model, state, .. } = frame;
     let fact = facts(&frame).find(|fact| !matches!(fact, Fact::Resumed { .. }))?;
-    if let Some((at, stall)) =
-        (0..).zip(&frame.state.workers).find_map(|(at, it)| Some((at, it.stall?)))
-    {
+    let of = |at: u8| &state.workers[usize::from(at)];
+    let mut busy = (0..).zip(&state.workers).filter(|(_, it)| !it.waits_for_user());
+    if let Some((at, stall)) = busy.find_map(|(at, it)| Some((at, it.stall?))) {
         let (requests, why) =
-            (counted(waiting(frame.state), "request"), words::cause(&frame.model.layout, stall));
-        return Some(Outcome::pending(&format!("{} holds back {requests}: {why}.", worker(at))));
+            (counted(of(at).waiting, "request"), words::cause(&model.layout, stall));
+        return Some(Outcome::pending(&format!(
+            "Worker {} holds back {requests}: {why}.",
+            letter(at)
+        )));
     }
-    Some(match fact {
-        Fact::Made(made) => of_id(&frame, made).marking(made.id.to_string()),
-        Fact::Refused { worker: at, .. } => {
-            let text = "refused your request. Its clock is behind its last id, so a new id might repeat an old one.";
-            Outcome::new(Tone::Wait, &[&worker(*at), " ", text].concat())
+    let change = |advice: &str| Outcome::of_change(&words::say(model, fact), advice);
+    let ask = |at: u8| words::name_action(model, &Action::Ask(if at == 1 { 1 } else { 0 })) + ".";
+    Some(match *fact {
+        Fact::Made(ref made) => of_id(&frame, made).marking(made.id.to_string()),
+        Fact::Stalled { worker: at, .. } | Fact::Queued { worker: at, .. } => {
+            stalled(&frame, at, of(at))
         }
-        _ => Outcome::of_change(&words::say(frame.model, fact), "Make an id."),
+        Fact::Refused { worker: at, behind } => {
+            let advice = match of(at).is_stopped() {
+                true => START_CLOCK,
+                false => "It answers again once its clock has caught up.",
+            };
+            let text = format!(
+                "{} refused your request. Its clock is {} behind its last id, so a new id might repeat an old one. \
+                 {advice}",
+                worker(at),
+                counted(behind, words::unit(&model.layout))
+            );
+            Outcome::new(Tone::Wait, &text)
+        }
+        Fact::TurnedAway { worker: at } => {
+            let advice = if of(at).is_stopped() { START_CLOCK } else { &ask(at) };
+            change(&format!("The queue limit is {}. {advice}", model.room))
+        }
+        Fact::Unserved { worker: at } => {
+            let text = format!("Your request failed: {} is down. Restart it.", worker(at));
+            Outcome::new(Tone::Lost, &text)
+        }
+        Fact::Spent { .. } => change("Give the timestamp more bits, or choose another layout."),
+        Fact::Crashed { .. } => change("It makes no ids until you restart it."),
+        Fact::Touched { touch: ClockChange::Jumped(0), .. } => change(&format!(
+            "No clock may be off by more than {}.",
+            ms(model.bound.as_micros() as i64)
+        )),
+        Fact::Touched { worker: at, .. } if !of(at).is_up => change("The worker is still down."),
+        Fact::Touched { worker: at, .. } if of(at).held.0.is_some() && !of(at).is_stopped() => {
+            change(&format!(
+                "Your next request will come before it has caught up with its last id. {}",
+                ask(at)
+            ))
+        }
+        Fact::Touched { worker: at, .. }
+        | Fact::Restarted { worker: at }
+        | Fact::Numbered { worker: at, .. } => change(&ask(at)),
+        Fact::Resumed { .. } | Fact::Loaded(_) => change(&ask(0)),
     })
+}
+
+/// Requests wait at a worker whose clock is stopped.
+fn stalled(frame: &Frame<'_, Snowflake>, at: u8, one: &Worker) -> Outcome {
+    let past = &frame.state.past.0;
+    let made = match past.made - past.before_action.0 {
+        0 => String::new(),
+        ids => format!(" made {}, and", counted(ids, "id")),
+    };
+    let why = match one.stall {
+        Some(Stall::Behind) => "behind its last id".to_owned(),
+        _ => format!(
+            "in a {} whose {} are used up",
+            words::unit(&frame.model.layout),
+            counted(frame.model.layout.per_tick(), "id")
+        ),
+    };
+    let (name, requests) = (worker(at), counted(one.waiting, "request"));
+    let text =
+        format!("{name}{made} holds back {requests}: its clock is stopped {why}. {START_CLOCK}");
+    Outcome::new(Tone::Wait, &text)
 }
 
 fn of_id(frame: &Frame<'_, Snowflake>, made: &IssuedId) -> Outcome {
@@ -72,7 +159,17 @@ fn of_id(frame: &Frame<'_, Snowflake>, made: &IssuedId) -> Outcome {
         (0..).zip(&frame.state.workers).filter(|(_, it)| u64::from(it.number) == number);
     let same_id_workers = Vec::from_iter(same_id_workers.map(|(at, _)| letter(at).to_string()));
     let is_shared = same_id_workers.len() > 1;
+    let (past, one) = (&frame.state.past.0, &frame.state.workers[usize::from(made.worker)]);
+    let (ids, duplicates) = (past.made - past.before_action.0, past.doubled - past.before_action.1);
     let (tone, text) = match made.twin {
+        _ if ids > 1 && duplicates > 0 => (
+            Tone::Lost,
+            format!(
+                "{maker} made {}, with {}. The last id is {id}.",
+                counted(ids, "id"),
+                counted(duplicates, "duplicate")
+            ),
+        ),
         Some(_) if is_shared => (
             Tone::Lost,
             format!(
@@ -85,18 +182,53 @@ fn of_id(frame: &Frame<'_, Snowflake>, made: &IssuedId) -> Outcome {
             Tone::Lost,
             format!("{maker} made the id {id} a second time: it reused a {tick} of its clock."),
         ),
-        None if made.waited > Span::ZERO => (
+        None if made.before.is_some_and(|before| before >= made.stamp) => (
+            Tone::Lost,
+            format!(
+                "{maker} made {id}, which is smaller than an id that it had made before: its clock went back."
+            ),
+        ),
+        None if made.waited > Span::ZERO => {
+            let why = match one.past.0.cause {
+                Some(Stall::Behind) => "Its clock was behind its last id".to_owned(),
+                Some(Stall::Recovering) => "It had just restarted".to_owned(),
+                _ => format!("It had no ids left for one {tick}"),
+            };
+            let waited = ms(made.waited.as_micros() as i64);
+            let text = match ids {
+                0 | 1 => {
+                    format!("{maker} made your id, {id}. {why}, so your request waited {waited}.")
+                }
+                _ => format!(
+                    "{maker} answered every request. {why}, so some waited {waited}. The last id is {id}."
+                ),
+            };
+            (Tone::Ok, text)
+        }
+        None if ids > 1 => (
             Tone::Ok,
             format!(
-                "{maker} answered every request. It had no ids left for one {tick}, so some waited {}. The last \
-                 id is {id}.",
-                ms(made.waited.as_micros() as i64)
+                "{maker} made {}, and no request had to wait. The last id is {id}.",
+                counted(ids, "id")
+            ),
+        ),
+        None if made.ahead_us > made.error_us => (
+            Tone::Ok,
+            format!(
+                "{maker} made your id, {id}. It borrowed a {tick} that its clock has not reached yet."
             ),
         ),
         None if is_shared => (
             Tone::Wait,
             format!(
                 "{maker} made your id, {id}. It is new, but only by luck: two workers have worker id {number}."
+            ),
+        ),
+        None if one.is_stopped() => (
+            Tone::Ok,
+            format!(
+                "{maker} made your id, {id}, with sequence {sequence}. Its clock is stopped, so the timestamp stays \
+                 the same, and only the sequence rises."
             ),
         ),
         None => (
@@ -108,4 +240,108 @@ fn of_id(frame: &Frame<'_, Snowflake>, made: &IssuedId) -> Outcome {
         ),
     };
     Outcome::new(tone, &text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kernel::{Run, Verdict};
+    use lab_kit::presses::{press, sentence};
+    use lab_kit::testing::entry;
+
+    /// A run of today, with three seconds before each press, and its last sentence.
+    fn slowly(params: &str, presses: &[&str]) -> (Run, String) {
+        let entry = entry::<Snowflake>();
+        let mut run = entry.run(&format!("by-hand&start=1799419865{params}")).unwrap();
+        for button in presses {
+            run.idle_until(run.playhead().at + Span::millis(3_000));
+            press(entry, &mut run, button);
+        }
+        let outcome = outcome(run.machine()).filter(|it| it.is_final).unwrap();
+        (run, outcome.text)
+    }
+
+    fn repair(run: &Run) -> Option<String> {
+        entry::<Snowflake>().repair(run.machine()).map(|offer| offer.text)
+    }
+
+    fn holds(run: &Run) -> bool {
+        !run.verdicts().iter().any(|verdict| matches!(verdict, Verdict::Broken(_)))
+    }
+
+    #[test]
+    fn a_stopped_clock_keeps_its_timestamp_between_presses() {
+        let (run, text) = slowly("", &["ask:0", "freeze:0", "ask:0", "ask:1", "ask:0"]);
+        let frame = frame::<Snowflake>(run.machine()).unwrap();
+        let ids = Vec::from_iter(frame.state.past.0.disorder.recent());
+        assert_eq!(ids[3], ids[1] + 1);
+        assert!(text.contains("sequence 1. Its clock is stopped") && holds(&run), "{text}");
+    }
+
+    #[test]
+    fn a_stopped_clock_stalls_its_worker_until_it_is_started() {
+        let presses = ["freeze:0", "ask:0", "burst:5000", "ask:1", "ask:0", "thaw:0"];
+        let (run, text) = slowly("", &presses[..3]);
+        assert_eq!(
+            text,
+            "Worker A made 4,095 ids, and holds back 905 requests: its clock is stopped in a millisecond whose 4,096 \
+             ids are used up. Start its clock again."
+        );
+        assert_eq!(repair(&run).unwrap(), "thaw:0");
+        assert!(refusal(run.machine(), "burst:5000").unwrap().contains("queue limit is 8"));
+        assert!(slowly("", &presses[..4]).1.starts_with("Worker B made your id"));
+        assert!(slowly("", &presses[..5]).1.contains("its queue is full"));
+        let (run, text) = slowly("", &presses);
+        assert!(text.starts_with("Worker A answered every request") && holds(&run), "{text}");
+        assert!(sentence::<Snowflake>("by-hand", &presses[..3]).contains("holds back 905"));
+    }
+
+    #[test]
+    fn the_next_request_meets_a_clock_that_was_set_back() {
+        let presses = ["ask:0", "ask:1", "jump:0:-1", "ask:0", "ask:0"];
+        for (policy, words) in [
+            ("refuse", "refused your request. Its clock is 1 millisecond behind"),
+            ("wait", "behind its last id, so your request waited 1 ms"),
+            ("borrow", "It borrowed a millisecond"),
+        ] {
+            let params = format!("&policy={policy}");
+            let text = slowly(&params, &presses[..4]).1;
+            assert!(text.contains(words), "{text}");
+            let (run, text) = slowly(&params, &presses);
+            assert!(text.contains("from its clock") && holds(&run), "{text}");
+        }
+        assert!(slowly("", &["jump:0:1", "ask:0", "sync:0", "ask:0"]).1.contains("refused"));
+        assert!(slowly("", &["ask:0", "jump:0:1", "sync:0", "ask:0"]).1.contains("made your id"));
+    }
+
+    #[test]
+    fn a_restart_with_a_held_clock_repeats_an_id() {
+        let forget = ["crash:0", "restart:0", "ask:0"];
+        for first in [["freeze:0", "ask:0"], ["burst:5000", "jump:0:-1"]] {
+            let (run, text) = slowly("", &[&first[..], &forget].concat());
+            assert!(text.contains("a second time") && !holds(&run), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_crashed_worker_asks_for_its_restart() {
+        let (run, text) = slowly("", &["crash:0", "ask:0"]);
+        assert_eq!(text, "Your request failed: worker A is down. Restart it.");
+        assert_eq!(repair(&run).unwrap(), "restart:0");
+    }
+
+    #[test]
+    fn a_shared_worker_id_can_be_taken_back() {
+        assert_eq!(repair(&slowly("", &["break"]).0).unwrap(), "number:1:1");
+        assert_eq!(repair(&slowly("", &["break", "number:1:1"]).0), None);
+    }
+
+    #[test]
+    fn the_state_does_not_grow_with_the_bursts() {
+        let size = |bursts| {
+            let (run, _) = slowly("", &vec!["burst:5000"; bursts]);
+            format!("{:?}", frame::<Snowflake>(run.machine()).unwrap().state).len()
+        };
+        assert!(size(20) < size(2) + 100);
+    }
 }

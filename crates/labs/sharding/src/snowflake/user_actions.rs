@@ -5,7 +5,6 @@ use super::clock::{DRIFT_PERMILLE_MAX, Pace};
 use super::fact::{ClockChange, Fact};
 use super::model::{CRASHES, Event, LOAD_MAX, MOVES, Snowflake, State};
 use super::setup::Restart;
-use super::worker::Worker;
 use kernel::{Budget, Cx, Time};
 
 /// The largest burst: more than the 4,096 ids that twelve bits of sequence allow in a tick.
@@ -19,15 +18,20 @@ pub(super) fn menu(state: &State, out: &mut Vec<Action>) {
         if !worker.clock.is_right() {
             out.push(Action::Sync(at));
         }
-        out.push(if is_frozen(worker) { Action::Thaw(at) } else { Action::Freeze(at) });
+        out.push(if worker.clock.is_frozen() { Action::Thaw(at) } else { Action::Freeze(at) });
         out.push(if worker.is_up { Action::Crash(at) } else { Action::Restart(at) });
     }
 }
 
-/// The requests that the user can send when there are no simulated clients.
+/// The requests that the user can send when there are no simulated clients, and the repair of a shared worker id.
 pub(super) fn by_hand(model: &Snowflake, state: &State, out: &mut Vec<Action>) {
     let requests = [Action::Ask(0), Action::Burst(BURST), Action::Ask(1)];
     out.extend(requests.iter().filter(|it| model.is_by_hand() && accepts(model, state, it)));
+    let holders = |number| state.workers.iter().filter(|it| it.number == number).count();
+    let free = (0..model.workers).find(|number| holders(*number) == 0);
+    let sharer = state.workers.iter().rposition(|worker| holders(worker.number) > 1);
+    let repair = sharer.zip(free).filter(|_| model.is_by_hand());
+    out.extend(repair.map(|(at, number)| Action::Number(at as u8, number)));
 }
 
 /// Whether this can be done now.
@@ -36,8 +40,8 @@ pub(super) fn accepts(model: &Snowflake, state: &State, action: &Action) -> bool
     match action {
         Action::Load(per_second) => *per_second <= LOAD_MAX,
         Action::Burst(size) => (1..=BURST).contains(size) && state.workers[0].waiting <= model.room,
-        Action::Freeze(at) => worker(at).is_some_and(|worker| !is_frozen(worker)),
-        Action::Thaw(at) => worker(at).is_some_and(is_frozen),
+        Action::Freeze(at) => worker(at).is_some_and(|worker| !worker.clock.is_frozen()),
+        Action::Thaw(at) => worker(at).is_some_and(|worker| worker.clock.is_frozen()),
         Action::Crash(at) => worker(at).is_some_and(|worker| worker.is_up),
         Action::Restart(at) => worker(at).is_some_and(|worker| !worker.is_up),
         Action::Drift(at, permille) => {
@@ -72,10 +76,6 @@ pub(super) fn price(model: &Snowflake, action: &Action) -> Option<Budget> {
     }
 }
 
-fn is_frozen(worker: &Worker) -> bool {
-    matches!(worker.clock.pace(), Pace::Frozen { .. })
-}
-
 impl Snowflake {
     /// Does an action of the user.
     pub(super) fn act(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
@@ -90,7 +90,7 @@ impl Snowflake {
                 self.change_clock(state, at, ClockChange::Jumped(by_us), now, cx);
             }
             Action::Sync(at) => {
-                let by_us = -self.error_us(state, at, now);
+                let by_us = -state.workers[usize::from(at)].clock.error_us(now, self.bound);
                 self.change_clock(state, at, ClockChange::Stepped(by_us), now, cx);
             }
             Action::Drift(at, permille) => {
@@ -121,7 +121,11 @@ impl Snowflake {
 
     /// By how many microseconds a worker's clock is ahead of true time.
     fn error_us(&self, state: &State, at: u8, now: Time) -> i64 {
-        state.workers[usize::from(at)].clock.error_us(now, self.bound)
+        let worker = &state.workers[usize::from(at)];
+        match worker.is_stopped() {
+            true => self.ahead_us(self.reading(worker, now), now),
+            false => worker.clock.error_us(now, self.bound),
+        }
     }
 
     /// Changes a clock. A stalled worker tries again, because the time that it has to wait may have changed.
@@ -135,6 +139,7 @@ impl Snowflake {
     ) {
         let before = self.error_us(state, at, now);
         let worker = &mut state.workers[usize::from(at)];
+        let reading = self.reading(worker, now);
         let clock = &mut worker.clock;
         let since = now;
         match touch {
@@ -142,7 +147,7 @@ impl Snowflake {
             ClockChange::Stepped(by_us) => {
                 // NTP also corrects the rate, but it cannot start a stopped clock.
                 clock.shift(by_us, now, self.bound);
-                if !matches!(clock.pace(), Pace::Frozen { .. }) {
+                if !clock.is_frozen() {
                     clock.run(Pace::Steady, now, self.bound);
                 }
             }
@@ -153,6 +158,7 @@ impl Snowflake {
             ClockChange::Thawed => clock.run(Pace::Steady, now, self.bound),
             ClockChange::Slews => clock.run(Pace::Slewed { since }, now, self.bound),
         }
+        self.hold(worker, touch, reading, now);
         let is_stalled = worker.stall.is_some();
         // The error is clamped to the bound, so the fact reports the actual jump.
         let error_us = self.error_us(state, at, now);

@@ -38,6 +38,9 @@ pub struct Worker {
     pub number: u8,
     /// Its clock.
     pub clock: Clock,
+    /// The reading at which that clock stands in a run by hand: see [`super::held_clock`]. A search of such a run has
+    /// no requests, so equality and hash can ignore it.
+    pub held: Aside<Option<Reading>>,
     /// Whether it is up.
     pub is_up: bool,
     /// The last id that it remembers; `None` also where that is so long ago that no clock comes back
@@ -62,6 +65,10 @@ pub struct WorkerHistory {
     pub since: VecDeque<Time>,
     /// When the stall began.
     pub stalled: Time,
+    /// Why its latest stall began.
+    pub cause: Option<Stall>,
+    /// When it made its last id, by true time.
+    pub made_at: Time,
     /// The id that it made last.
     pub id: Option<u64>,
     /// The last id that it remembers, however long ago that was.
@@ -76,6 +83,7 @@ impl Worker {
         Worker {
             number,
             clock,
+            held: Aside(None),
             is_up: true,
             last: None,
             top: None,

@@ -27,9 +27,9 @@ pub fn Tools(props: &ToolsProps) -> Html {
     let kept = use_mut_ref(Latest::default);
     let kept = kept.borrow();
     kept.0.set(latest);
-    let latest = Latest(Rc::clone(&kept.0));
+    let (has_latest, latest) = (latest.is_some(), Latest(Rc::clone(&kept.0)));
     tag!(div, class: "flake-tools")
-        .child(html!(<Decoder {layout} {latest} {width} />))
+        .child(html!(<Decoder {layout} {latest} {has_latest} {width} />))
         .child(html!(<Explorer {layout} />))
         .into()
 }

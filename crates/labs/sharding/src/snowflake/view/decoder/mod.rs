@@ -27,6 +27,8 @@ pub struct DecoderProps {
     pub layout: Layout,
     /// The latest id of the run, whenever it is asked for.
     pub latest: Latest,
+    /// Whether the run has an id.
+    pub has_latest: bool,
     /// How wide it is, in pixels.
     pub width: u32,
 }
@@ -131,11 +133,14 @@ fn examples(asked: &UseStateHandle<Asked>, props: &DecoderProps) -> Tag {
         button(label).on_click(move |_| setter.set(Asked::of(text, layout)))
     });
     let (setter, latest, layout) = (asked.setter(), props.latest.clone(), props.layout);
-    let of_run = button("The latest of this run").on_click(move |_| {
-        if let Some(id) = latest.0.get() {
-            setter.set(Asked::of(&id.to_string(), Some(layout)));
-        }
-    });
+    let of_run = tag!(button, type: "button", class: "small", disabled: !props.has_latest)
+        .key("latest")
+        .text(if props.has_latest { "The latest of this run" } else { "This run has no id yet" })
+        .on_click(move |_| {
+            if let Some(id) = latest.0.get() {
+                setter.set(Asked::of(&id.to_string(), Some(layout)));
+            }
+        });
     tag!(div, class: "row examples", role: "group", "aria-label": "Examples")
         .children(examples)
         .child(of_run)
