@@ -12,7 +12,7 @@ use super::spread::ratios;
 /// One change of members: which share of the keys moved.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MovedRow {
-    /// The change: "50 of 1,000 shards left".
+    /// The change: "50 of 1,000 shards removed".
     pub what: String,
     /// What an earlier experiment measured for the same change, in per cent.
     pub earlier: Option<f64>,
@@ -43,7 +43,7 @@ fn moved_row(movement: &Movement) -> MovedRow {
     let what = match movement.cause() {
         Cause::Left => {
             format!(
-                "{} of {} left",
+                "{} of {} removed",
                 numbers::count(shards),
                 numbers::things(before, "shard", "shards")
             )

@@ -174,15 +174,23 @@ impl Movement {
         )
     }
 
-    fn event(&self) -> String {
-        let verb = match self.cause() {
+    /// What its shards did, where a sentence names them or counts them. “50 shards left” would read as “50 remain”.
+    pub(super) fn verb(&self, is_counted: bool) -> &'static str {
+        match self.cause() {
             Cause::Joined => "joined",
+            Cause::Left if is_counted => "were removed",
             Cause::Left => "left",
             Cause::Reweighted => "got another weight",
-        };
+        }
+    }
+
+    /// “s3 and s4 left”, or “50 shards joined”.
+    pub(super) fn event(&self) -> String {
         match self.shards() {
-            COUNTED_FROM.. => format!("{} shards {verb}", numbers::count(self.shards())),
-            _ => format!("{} {verb}", numbers::list(&self.names())),
+            COUNTED_FROM.. => {
+                format!("{} shards {}", numbers::count(self.shards()), self.verb(true))
+            }
+            _ => format!("{} {}", numbers::list(&self.names()), self.verb(false)),
         }
     }
 }

@@ -78,8 +78,12 @@ impl HashRing {
     pub(super) fn offer_by_hand(&self, state: &State, out: &mut Vec<Action>) {
         let count = state.cluster.members().count();
         if self.is_large() {
-            out.extend((count > BATCH).then_some(Action::Remove(BATCH)));
-            out.extend((count + BATCH <= SHARDS_MAX).then_some(Action::Add(BATCH)));
+            // At a limit they stay, so that their buttons keep their meaning. A press then names the limit.
+            out.extend([Action::Remove(BATCH), Action::Add(BATCH)]);
+        }
+        if count > NAMED_IN_MENU {
+            let dead = state.cluster.dead().iter().take(NAMED_IN_MENU as usize);
+            out.extend(dead.copied().map(Action::Revive));
         }
         out.extend((2..=NAMED_IN_MENU).contains(&count).then_some(Action::Remove(1)));
     }

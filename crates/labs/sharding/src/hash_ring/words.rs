@@ -185,3 +185,8 @@ impl HashRing {
         }
     }
 }
+
+/// A share as a large cluster has it, in sentence and picture: with one decimal.
+pub(super) fn fine_percentage(share: f64) -> String {
+    kernel::decimal::fixed(100.0 * share, 1) + " %"
+}

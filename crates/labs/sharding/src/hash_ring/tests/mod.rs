@@ -78,7 +78,7 @@ fn the_earlier_experiment_is_met() {
     run.advance(END, 60);
     let rows = LAB.look(&run, |_, state| comparison::moved(state));
     let [left, joined, joined_full] = rows.as_slice() else { panic!("{rows:?}") };
-    assert_eq!(left.what, "50 of 1,000 shards left");
+    assert_eq!(left.what, "50 of 1,000 shards removed");
     assert_eq!(joined.what, "50 shards joined 950");
     assert_eq!(joined_full.what, "50 shards joined 1,000");
     assert_eq!(

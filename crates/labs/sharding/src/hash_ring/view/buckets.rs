@@ -123,7 +123,8 @@ impl<'a> Buckets<'a> {
             Rect::around(middle, (column.width * 0.45 + 21.0).min(92.0), row.height)
         };
         let size = self.still.canvas.pick(Size::Normal, Size::Small);
-        let tile = |id, fill| Tile::new(key.name.clone()).size(size).colour(colour(id)).fill(fill);
+        let name = key.short(Size::Small, true, cell(key.owner()).width - 4.0);
+        let tile = |id, fill| Tile::new(name.clone()).size(size).colour(colour(id)).fill(fill);
         let (owner, at) = (key.owner(), cell(key.owner()));
         let moved = key.was.map(|was| {
             let from = cell(was);
@@ -164,8 +165,10 @@ impl<'a> Buckets<'a> {
         let Still { shown, canvas, .. } = self.still;
         let at = |id| Place::new(self.column(id).centre().x, row.centre().y);
         let (owner, size) = (key.owner(), canvas.pick(Size::Normal, Size::Small));
-        let name = label(Place::new(12.0, row.centre().y), key.name.clone()).size(size).start();
-        let name = if key.is_asked || key.was.is_some() { name.bold() } else { name };
+        let is_strong = key.is_asked || key.was.is_some();
+        let name = key.short(size, is_strong, canvas.pick(56.0, 38.0));
+        let name = label(Place::new(12.0, row.centre().y), name).size(size).start();
+        let name = if is_strong { name.bold() } else { name };
         let from = key.was.map(|was| shown.name(was) + "→").unwrap_or_default();
         let whose = label(row.at(0.0, 0.5).moved(-8.0, 0.0), from + &shown.name(owner));
         let way =
@@ -176,7 +179,7 @@ impl<'a> Buckets<'a> {
             None => cross(Place::new(0.0, 0.0), 9.0),
         };
         tag!(g, class: if key.was.is_some() { "key moved" } else { "key" })
-            .child(name.within(canvas.pick(56.0, 38.0), 1))
+            .child(name)
             .child(whose.note().colour(colour(owner)).end().within(80.0, 1))
             .maybe(way.map(|way| arrow(way).colour(colour(owner))))
             .child(glide(at(owner)).child(dot))

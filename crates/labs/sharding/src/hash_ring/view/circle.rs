@@ -332,10 +332,9 @@ impl<'a> Dial<'a> {
             let owner = key.answers.unwrap_or(key.owner());
             let class = ["dot ", colour(owner).class()].concat();
             let name = |at| {
-                let name = label(at, key.name.clone()).size(canvas.pick(Size::Normal, Size::Small));
-                (if is_strong { name.bold() } else { name })
-                    .within(canvas.pick(66.0, 42.0), 1)
-                    .halo()
+                let (size, width) = canvas.pick((Size::Normal, 66.0), (Size::Small, 42.0));
+                let name = label(at, key.short(size, is_strong, width)).size(size);
+                (if is_strong { name.bold() } else { name }).halo()
             };
             // Among many points, the place of a key does not show whose it is.
             let note = ((seating == Seating::Marks || self.held.is_some() && key.was.is_some())

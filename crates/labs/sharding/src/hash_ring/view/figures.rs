@@ -70,18 +70,9 @@ fn moved(scenery: &Scenery, width: u32) -> Tag {
 
 /// Who came or went: "s9 joined."
 pub fn headline(movement: &Movement) -> String {
-    let verb = match movement.cause() {
-        Cause::Joined => "joined",
-        Cause::Left => "left",
-        Cause::Reweighted => "got another weight",
-    };
-    let names = match movement.names() {
-        names if names.len() > 3 => numbers::things(movement.shards(), "shard", "shards"),
-        names => numbers::list(&names),
-    };
     match joined_weight(movement) {
-        Some(weight) => format!("{names} {verb} with weight {weight}."),
-        None => format!("{names} {verb}."),
+        Some(weight) => format!("{} with weight {weight}.", movement.event()),
+        None => movement.event() + ".",
     }
 }
 

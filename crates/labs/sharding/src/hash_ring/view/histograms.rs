@@ -17,7 +17,7 @@ use crate::hash_ring::movement::{Cause, Movement};
 use crate::hash_ring::numbers;
 use crate::hash_ring::placed::Load;
 use crate::hash_ring::strategy::Kind;
-use kernel::decimal::fixed;
+use crate::hash_ring::words;
 
 /// How many histograms stand side by side.
 const COLUMNS: usize = 3;
@@ -121,7 +121,7 @@ fn y_axis(scale: &Scale, plots: Rect, left: f64) -> Tag {
 }
 
 fn percent(part: u32, whole: u32) -> String {
-    fixed(100.0 * numbers::share(part, whole), 1) + " %"
+    words::fine_percentage(numbers::share(part, whole))
 }
 
 fn shards(count: u32) -> String {

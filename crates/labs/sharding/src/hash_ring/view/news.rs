@@ -118,7 +118,7 @@ impl Caption {
     }
 
     fn asked(shown: &Shown, key: &Named) -> Caption {
-        let name = label(Place::new(0.0, 0.0), key.name.clone()).within(84.0, 1).lines().concat();
+        let name = key.short(Size::Normal, false, 84.0);
         let Some(by) = key.answers else {
             let note = ["every replica is on a crashed shard: ", &shown.names(&key.list)].concat();
             return Caption::new(name, "cannot be read", note, Colour::Lost);

@@ -1,5 +1,10 @@
 //! The keys that the picture shows by name, with their shards.
 
+use std::rc::Rc;
+
+use widgets::circle::Place;
+use widgets::diagram::{Size, label};
+
 use super::Still;
 use super::news::News;
 use super::shown::Shown;
@@ -12,6 +17,8 @@ use crate::hash_ring::placement::Placement;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Named {
     pub name: String,
+    /// The names of all keys in the picture.
+    names: Rc<[String]>,
     pub digest: u64,
     /// The shards that hold it, the owner first.
     pub list: Vec<NodeId>,
@@ -24,6 +31,13 @@ pub struct Named {
 }
 
 impl Named {
+    /// Its name within a width, unlike that of any other key.
+    pub fn short(&self, size: Size, is_bold: bool, width: f64) -> String {
+        let name = label(Place::new(0.0, 0.0), self.name.clone()).size(size);
+        let others = Vec::from_iter(self.names.iter().map(String::as_str));
+        (if is_bold { name.bold() } else { name }).abbreviated(&others, width)
+    }
+
     pub fn owner(&self) -> NodeId {
         self.list.first().copied().unwrap_or_default()
     }
@@ -42,6 +56,7 @@ pub fn sample(Still { shown, news, .. }: &Still) -> Vec<Named> {
         asked = Some(name);
     }
     let before = news.movement(shown).map(|movement| model.places().of(&movement.before));
+    let names = Rc::<[_]>::from_iter(keys.iter().map(|key| model.key_name(key)));
     let named = |key: &Key| {
         let (name, digest) = (model.key_name(key), model.digest(state, key));
         let list = model.preference(state, key);
@@ -51,6 +66,7 @@ pub fn sample(Still { shown, news, .. }: &Still) -> Vec<Named> {
             answers: list.iter().copied().find(|id| !shown.is_dead(*id)),
             is_asked: asked.as_ref() == Some(&name),
             name,
+            names: names.clone(),
             digest,
             list,
         }
