@@ -14,7 +14,9 @@ pub const PLAY: Play = Play {
     param: "keys",
     buttons: &["post 0", "post 1", "home 0"],
     outcome,
+    refusal,
     fault,
+    repair: "restart ",
     question: "move",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -49,6 +51,28 @@ fn plain_fault(_: &Blog, state: &State) -> Option<Action> {
     fullest.map(Action::Crash)
 }
 
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let frame = frame::<Blog>(machine)?;
+    let (user, what) = match Action::read(action)? {
+        Action::Post(user) => (user, "write"),
+        Action::Home(user) => (user, "read"),
+        _ => return None,
+    };
+    if user >= frame.model.users {
+        let users = counted(frame.model.users, "user");
+        return Some(format!("The blog has only {users}. Raise the parameter “users”."));
+    }
+    let is_down = |number| frame.state.shard(number).power == Power::Down;
+    let advice = match frame.state.shard_numbers().find(|number| is_down(*number)) {
+        Some(number) => format!("Restart {}, or start again.", shard(number)),
+        None => "Wait for it, or start again.".to_owned(),
+    };
+    let name = frame.model.user_name(user);
+    Some(format!(
+        "{name} can send one {what} at a time, and the last one has no answer yet. {advice}"
+    ))
+}
+
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<Blog>(machine)?;
     let (blog, state) = (frame.model, frame.state);
@@ -59,6 +83,11 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
                 let name = blog.user_name(user);
                 Outcome::pending(&format!("{name}’s post is on its way to {}.", home(user)))
                     .marking(format!("{name} writes"))
+            }
+            Fact::Deletes(user, id) => Outcome::pending(&format!("The deletion of post {id} is on its way to {}.", home(user))),
+            Fact::Joined { .. } | Fact::Leaves { .. } | Fact::Moved { .. } if let Some(down) = blocks_move(state) => {
+                let advice = format!("A move waits for {}, which is down. Restart it.", shard(down));
+                Outcome { tone: Tone::Wait, ..Outcome::of_change(&words::say(blog, fact), &advice) }
             }
             Fact::Acknowledged(user, Some(id)) => {
                 let (name, home) = (blog.user_name(user), home(user));
@@ -83,6 +112,12 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
             _ => Outcome::of_change(&words::say(blog, fact), "Read a timeline."),
         })
     })
+}
+
+/// A crashed shard that a user has to move from or to.
+fn blocks_move(state: &State) -> Option<ShardNo> {
+    let moves = state.accounts.iter().filter_map(|account| account.moving.as_ref());
+    moves.flat_map(|it| [it.from, it.to]).find(|number| state.shard(*number).power == Power::Down)
 }
 
 fn read(blog: &Blog, state: &State, page: &Page) -> Outcome {
@@ -137,6 +172,15 @@ mod tests {
     use super::*;
     use lab_kit::guide::Go::{Do, Said};
     use lab_kit::testing::Driver;
+
+    #[test]
+    fn a_move_that_waits_for_a_crashed_shard_asks_for_its_restart() {
+        let entry = lab_kit::testing::entry::<Blog>();
+        let presses = ["crash 2", "crash 3", "remove 1"];
+        let (run, text) = lab_kit::presses::pressed(entry, "write", &presses);
+        assert!(text.ends_with("which is down. Restart it."), "{text}");
+        assert_eq!(entry.repair(run.machine()).unwrap().text, "restart 2");
+    }
 
     #[test]
     fn a_page_that_skips_a_post_says_so() {

@@ -4,7 +4,7 @@ use super::model::{Action, Anomaly, Fact, Given, IdSchemes, Node};
 use super::scheme::Scheme;
 use super::state::State;
 use super::words;
-use kernel::{Frame, Machine, Span, Tone};
+use kernel::{Frame, Machine, Said, Span, Tone};
 use lab_kit::measure::numbers::{duration, list};
 use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
@@ -14,7 +14,9 @@ pub const PLAY: Play = Play {
     param: "writers",
     buttons: &["request 1", "request 2"],
     outcome,
+    refusal,
     fault,
+    repair: "restart |connect |set-right ",
     question: "counter",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -50,6 +52,14 @@ fn plain_fault(_: &IdSchemes, state: &State) -> Option<Action> {
     Some(Action::Break(Anomaly::Down(node)))
 }
 
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let number: usize = action.strip_prefix("request ")?.parse().ok()?;
+    Some(match frame::<IdSchemes>(machine)?.state.writers.get(number.checked_sub(1)?) {
+        Some(_) => format!("Writer {number} is down, so it takes no request. Restart it."),
+        None => format!("There is no writer {number}. Raise the parameter “writers”."),
+    })
+}
+
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<IdSchemes>(machine)?;
     let newest = facts(&frame).find(|it| !matches!(it, Fact::Leased(..) | Fact::Wasted(..)))?;
@@ -66,6 +76,15 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
                 Tone::Wait,
                 &format!("Request {number} got no id from {names}. Since then, {mended}."),
             )
+        }
+        (Fact::Mended(fault), _) if frame.model.repair > Span::ZERO => {
+            let (broke, mended) = (words::say(&Fact::Broke(*fault)), words::say(newest).text);
+            let said = Said { tone: Tone::Plain, ..broke };
+            return Some(Outcome::of_change(&said, &format!("Since then, {mended}. Get an id.")));
+        }
+        (Fact::Broke(Anomaly::Down(Node::Writer(_))), _) => {
+            let advice = "It takes no request until it restarts.";
+            return Some(Outcome::of_change(&words::say(newest), advice));
         }
         (Fact::Broke(_) | Fact::Mended(_) | Fact::ShardAdded(..), _) | (_, None) => {
             return Some(Outcome::of_change(&words::say(newest), "Get an id."));
@@ -91,18 +110,24 @@ struct Request {
     writer: u8,
     given: Vec<Given>,
     failed: Vec<Scheme>,
+    /// Whether the central server has restarted since it was sent.
+    has_met_restart: bool,
 }
 
 impl Request {
     fn latest(frame: &Frame<'_, IdSchemes>) -> Option<Request> {
         let (mut given, mut failed, number) = (Vec::new(), Vec::new(), frame.state.asked);
+        let mut has_met_restart = false;
         for fact in facts(frame) {
             match *fact {
                 Fact::Given(it) if it.request == number => given.push(it),
                 Fact::Failed { scheme, request, .. } if request == number => {
                     failed.insert(0, scheme)
                 }
-                Fact::Asked(_, writer) => return Some(Request { writer, given, failed }),
+                Fact::Mended(Anomaly::Down(Node::Centre)) => has_met_restart = true,
+                Fact::Asked(_, writer) => {
+                    return Some(Request { writer, given, failed, has_met_restart });
+                }
                 _ => {}
             }
         }
@@ -127,6 +152,9 @@ impl Request {
         };
         let took = |given: &Given| duration(given.waited.as_secs_f64());
         let contrast = match (self.given(Scheme::Snowflake), self.given(Scheme::Leases)) {
+            _ if self.has_met_restart => {
+                "It had to wait for the restart of the central server.".to_owned()
+            }
             (Some(flake), _) if flake.waited > Span::ZERO => {
                 format!("The Snowflake id waited {} for the clock of writer {writer}.", took(flake))
             }
@@ -203,6 +231,16 @@ mod tests {
     #[test]
     fn a_repair_does_not_hide_the_failure() {
         assert!(said("by-hand&repair=4000", &["break"]).starts_with("Request 1 got no id"));
+        assert!(said("by-hand&repair=500", &["break"]).ends_with("restart of the central server."));
+        assert!(said("by-hand&repair=500", &["crash centre"]).contains("crashed. Since then"));
+    }
+
+    #[test]
+    fn a_crashed_writer_asks_for_its_restart() {
+        let entry = lab_kit::testing::entry::<IdSchemes>();
+        let (run, _) = lab_kit::presses::pressed(entry, "by-hand", &["crash writer 1"]);
+        assert!(refusal(run.machine(), "request 1").unwrap().ends_with("Restart it."));
+        assert_eq!(entry.repair(run.machine()).unwrap().text, "restart writer 1");
     }
 
     #[test]

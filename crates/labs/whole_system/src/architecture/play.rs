@@ -20,7 +20,9 @@ pub const PLAY: Play = Play {
         values: [(10_000_000, "10 million users"), (20_000_000, "20 million users")],
     }),
     outcome,
+    refusal,
     fault,
+    repair: "restart ",
     question: "single-points",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -51,6 +53,12 @@ fn plain_fault(_: &Architecture, state: &State) -> Option<Action> {
     let mut components = [Component::Cache, Component::Database, Component::Server].into_iter();
     components
         .find_map(|component| Some(Action::Kill { id: component.at(first_up(component)? as u8) }))
+}
+
+fn refusal(_: &dyn Machine, action: &str) -> Option<String> {
+    matches!(action, "read" | "write").then(|| {
+        format!("The users of this design send no {action}s. Raise the parameter “Daily {action}s per user”.")
+    })
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
@@ -175,6 +183,16 @@ mod tests {
             said("by-hand", &["read", "break"]),
             "Your write failed, because database machine 1 is dead. It has no replica, so it is a single point of \
              failure."
+        );
+    }
+
+    #[test]
+    fn a_dead_machine_has_a_button_that_restarts_it() {
+        let entry = lab_kit::testing::entry::<Architecture>();
+        let (run, _) = lab_kit::presses::pressed(entry, "by-hand", &["break"]);
+        let repair = entry.repair(run.machine()).unwrap().text;
+        assert!(
+            said("by-hand", &["break", &repair, "write"]).contains("stored it in the database")
         );
     }
 
