@@ -29,8 +29,8 @@ pub trait Analyzer {
 /// The form in which a word becomes a term.
 ///
 /// ```
-/// # use text_index::{Ascii, Form, Query};
-/// let parse = |text, form| Query::parse(text, &Ascii(form));
+/// # use text_index::{Simple, Form, Query};
+/// let parse = |text, form| Query::parse(text, &Simple(form));
 /// assert_ne!(parse("Winds", Form::LowerCase), parse("wind", Form::LowerCase));
 /// assert_eq!(parse("Winds", Form::Stemmed), parse("wind", Form::Stemmed));
 /// ```
@@ -38,31 +38,10 @@ pub trait Analyzer {
 pub enum Form {
     /// With its capitals and accents.
     AsWritten,
-    /// In lower case. [`Unicode`](crate::Unicode) also removes accents.
+    /// In lower case, and without accents.
     LowerCase,
     /// In lower case, and without its ending, by Snowball's stemmer for English.
     Stemmed,
-}
-
-/// An analyzer for ASCII text, which needs no Unicode tables. A word is a run of letters and digits.
-/// Any character beyond ASCII counts as a letter, and stays as it is.
-///
-/// ```
-/// # use text_index::{Analyzer, Ascii, Form};
-/// let mut terms = Vec::new();
-/// Ascii(Form::LowerCase).analyze("Windy, London!", &mut |term, at| terms.push((term.to_owned(), at)));
-/// assert_eq!(terms, [("windy".to_owned(), 0..5), ("london".to_owned(), 7..13)]);
-/// ```
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Ascii(pub Form);
-
-impl Analyzer for Ascii {
-    fn analyze(&self, text: &str, term: &mut dyn FnMut(&str, Range<usize>)) {
-        let mut scratch = String::new();
-        for run in runs(text) {
-            self.0.emit(self.0.ascii_case(&text[run.clone()], &mut scratch), run, term);
-        }
-    }
 }
 
 impl Form {

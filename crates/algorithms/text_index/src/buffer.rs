@@ -13,10 +13,10 @@ use crate::vocabulary::Vocabulary;
 /// twelve during the flush.
 ///
 /// ```
-/// # use text_index::{Ascii, Buffer, Form};
+/// # use text_index::{Simple, Buffer, Form};
 /// let mut buffer = Buffer::default();
-/// buffer.add(2, "cold soup", &Ascii(Form::LowerCase));
-/// buffer.add(1, "hot soup", &Ascii(Form::LowerCase));
+/// buffer.add(2, "cold soup", &Simple(Form::LowerCase));
+/// buffer.add(1, "hot soup", &Simple(Form::LowerCase));
 /// assert!(buffer.docs().eq([2, 1]));
 ///
 /// assert!(buffer.delete(2));
@@ -37,10 +37,10 @@ impl Buffer {
     /// live until [`Segment::delete`] marks it.
     ///
     /// ```
-    /// # use text_index::{Ascii, Buffer, Form};
+    /// # use text_index::{Simple, Buffer, Form};
     /// let mut buffer = Buffer::default();
-    /// buffer.add(7, "old", &Ascii(Form::LowerCase));
-    /// buffer.add(7, "new", &Ascii(Form::LowerCase));
+    /// buffer.add(7, "old", &Simple(Form::LowerCase));
+    /// buffer.add(7, "new", &Simple(Form::LowerCase));
     /// assert!(buffer.flush().terms().eq(["new"]));
     /// ```
     pub fn add(&mut self, id: DocId, text: &str, analyzer: &dyn Analyzer) {

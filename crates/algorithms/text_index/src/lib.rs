@@ -22,6 +22,7 @@
 mod analysis;
 mod buffer;
 mod dictionary;
+mod letters;
 mod marks;
 mod matcher;
 mod phrase;
@@ -31,11 +32,12 @@ mod query;
 mod ranking;
 mod search;
 mod segment;
+mod simple;
 mod unicode;
 mod varint;
 mod vocabulary;
 
-pub use analysis::{Analyzer, Ascii, Form};
+pub use analysis::{Analyzer, Form};
 pub use buffer::Buffer;
 pub use marks::{is_mark, phrase_end};
 pub use prose::Prose;
@@ -43,4 +45,5 @@ pub use query::{Query, QueryError};
 pub use ranking::{Formula, Ranking};
 pub use search::{Explanation, Hit, Part, Results, Search};
 pub use segment::{Doc, DocId, Posting, Segment};
+pub use simple::Simple;
 pub use unicode::Unicode;

@@ -4,8 +4,9 @@ use std::cell::Cell;
 use std::ops::Range;
 
 use crate::analysis::{Analyzer, Form};
+use crate::letters::is_invisible;
 use crate::marks::{DIVIDED, GAP};
-use crate::unicode::{Unicode, is_hangul, is_invisible, is_syllable, words};
+use crate::unicode::{Unicode, is_hangul, is_syllable, words};
 
 const SOFT_HYPHEN: char = '\u{ad}';
 /// What may divide a word at the end of a line. Text recognition writes `¬`.

@@ -9,16 +9,14 @@ use crate::marks::spellings;
 const DEPTH_MAX: usize = 16;
 /// So many terms may stand in a query. It bounds the work for each document.
 const TERMS_MAX: usize = 128;
-/// Keyboards of phones and of other languages write the curly ones.
-const QUOTES: [char; 6] = ['"', '“', '”', '„', '«', '»'];
 
 /// What a document must contain.
 ///
 /// ```
-/// # use text_index::{Ascii, Form, Query};
+/// # use text_index::{Simple, Form, Query};
 /// let word = |term: &str| Query::Phrase(vec![term.to_owned()]);
 /// assert_eq!(
-///     Query::parse("Brutus NOT Calpurnia", &Ascii(Form::LowerCase)),
+///     Query::parse("Brutus NOT Calpurnia", &Simple(Form::LowerCase)),
 ///     Ok(Query::And(vec![word("brutus"), Query::Not(word("calpurnia").into())]))
 /// );
 /// ```
@@ -37,8 +35,8 @@ pub enum Query {
 /// Why a text is not a query. Each number is a position in the text, in characters from 1.
 ///
 /// ```
-/// # use text_index::{Ascii, Form, Query};
-/// let why = Query::parse("tea AND", &Ascii(Form::LowerCase)).unwrap_err();
+/// # use text_index::{Simple, Form, Query};
+/// let why = Query::parse("tea AND", &Simple(Form::LowerCase)).unwrap_err();
 /// assert_eq!(why.to_string(), "AND at character 5 needs a word after it");
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
@@ -67,6 +65,9 @@ pub enum QueryError {
 }
 
 impl Query {
+    /// What encloses a phrase. Keyboards of phones and of other languages write the curly ones.
+    pub const QUOTES: [char; 6] = ['"', '“', '”', '„', '«', '»'];
+
     /// Reads words, phrases in quotation marks, parentheses, and the operators `NOT`, `AND` and `OR`, which bind in
     /// this order. Words side by side must all match, and bind before any operator, as in SQLite's FTS5: `a NOT b c`
     /// means `a AND NOT (b AND c)`. A word that the analyzer cuts into several terms is a phrase.
@@ -111,11 +112,14 @@ impl Symbol {
 
 /// The tokens with their positions. Text without a term, such as a dash, is left out.
 fn tokens(mut text: &str, analyzer: &dyn Analyzer) -> Result<Vec<(Token, usize)>, QueryError> {
-    let ends_word = |it: char| it.is_whitespace() || it == '(' || it == ')' || QUOTES.contains(&it);
+    let ends_word =
+        |it: char| it.is_whitespace() || it == '(' || it == ')' || Query::QUOTES.contains(&it);
     let (mut tokens, mut at, mut count) = (Vec::new(), 1, 0);
     while let Some(first) = text.chars().next() {
-        let (words, rest) = if let Some(quoted) = text.strip_prefix(QUOTES) {
-            quoted.split_once(QUOTES).ok_or(QueryError::Unclosed("the quotation mark", at))?
+        let (words, rest) = if let Some(quoted) = text.strip_prefix(Query::QUOTES) {
+            quoted
+                .split_once(Query::QUOTES)
+                .ok_or(QueryError::Unclosed("the quotation mark", at))?
         } else if ends_word(first) {
             ("", &text[first.len_utf8()..])
         } else {

@@ -6,9 +6,9 @@
 /// Under each formula N, n and the average length count live documents only, so a merge changes no score.
 ///
 /// ```
-/// # use text_index::{Ascii, Buffer, Form, Formula, Query, Ranking, Search};
+/// # use text_index::{Simple, Buffer, Form, Formula, Query, Ranking, Search};
 /// # let mut buffer = Buffer::default();
-/// buffer.add(1, "the end", &Ascii(Form::LowerCase));
+/// buffer.add(1, "the end", &Simple(Form::LowerCase));
 /// let (segments, query) = ([buffer.flush()], Query::Phrase(vec!["the".into()]));
 /// let score = |formula| Search::new(&segments, &query, Ranking::new(formula)).top(1).hits[0].score;
 /// assert!(score(Formula::Okapi) < 0.0 && score(Formula::Bm25) > 0.0);

@@ -14,8 +14,8 @@ use crate::segment::{DocId, Segment, each_term};
 /// A query, with the statistics that its scores need.
 ///
 /// ```
-/// # use text_index::{Ascii, Buffer, Form, Formula, Query, Ranking, Search};
-/// # let (mut buffer, analyzer) = (Buffer::default(), Ascii(Form::LowerCase));
+/// # use text_index::{Simple, Buffer, Form, Formula, Query, Ranking, Search};
+/// # let (mut buffer, analyzer) = (Buffer::default(), Simple(Form::LowerCase));
 /// buffer.add(1, "tea", &analyzer);
 /// buffer.add(2, "tea for two, and two for tea", &analyzer);
 /// let (segments, query) = ([buffer.flush()], Query::parse("tea", &analyzer)?);

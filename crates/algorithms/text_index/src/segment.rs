@@ -10,18 +10,18 @@ use crate::postings::{Cursor, END, Writer};
 /// The caller's name for a document. Of all documents with one id, at most one may be live.
 ///
 /// ```
-/// # use text_index::{Ascii, Buffer, DocId, Form};
+/// # use text_index::{Simple, Buffer, DocId, Form};
 /// let id: DocId = 4711;
-/// Buffer::default().add(id, "ramen", &Ascii(Form::LowerCase));
+/// Buffer::default().add(id, "ramen", &Simple(Form::LowerCase));
 /// ```
 pub type DocId = u32;
 
 /// An inverted index of some documents. Only its delete marks ever change, so clones share all the rest.
 ///
 /// ```
-/// # use text_index::{Ascii, Buffer, Form};
+/// # use text_index::{Simple, Buffer, Form};
 /// let mut buffer = Buffer::default();
-/// buffer.add(7, "to be or not to be", &Ascii(Form::LowerCase));
+/// buffer.add(7, "to be or not to be", &Simple(Form::LowerCase));
 /// let segment = buffer.flush();
 /// assert!(segment.terms().eq(["be", "not", "or", "to"]));
 /// ```
@@ -46,9 +46,9 @@ pub(crate) struct Content {
 /// A document of a segment.
 ///
 /// ```
-/// # use text_index::{Ascii, Buffer, Doc, Form};
+/// # use text_index::{Simple, Buffer, Doc, Form};
 /// # let mut buffer = Buffer::default();
-/// buffer.add(7, "to be", &Ascii(Form::LowerCase));
+/// buffer.add(7, "to be", &Simple(Form::LowerCase));
 /// assert!(buffer.flush().docs().eq([Doc { id: 7, length: 2, is_deleted: false }]));
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,9 +64,9 @@ pub struct Doc {
 /// The occurrences of a term in one document.
 ///
 /// ```
-/// # use text_index::{Ascii, Buffer, Form, Posting};
+/// # use text_index::{Simple, Buffer, Form, Posting};
 /// # let mut buffer = Buffer::default();
-/// buffer.add(7, "to be or not to be", &Ascii(Form::LowerCase));
+/// buffer.add(7, "to be or not to be", &Simple(Form::LowerCase));
 /// assert!(buffer.flush().postings("be").eq([Posting { doc: 7, positions: vec![1, 5], is_deleted: false }]));
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -106,9 +106,9 @@ impl Segment {
     /// Marks a document as deleted, and says whether it was live here. Its postings stay until a merge.
     ///
     /// ```
-    /// # use text_index::{Ascii, Buffer, Form};
+    /// # use text_index::{Simple, Buffer, Form};
     /// # let mut buffer = Buffer::default();
-    /// buffer.add(7, "ramen", &Ascii(Form::LowerCase));
+    /// buffer.add(7, "ramen", &Simple(Form::LowerCase));
     /// let mut segment = buffer.flush();
     /// assert!(segment.delete(7) && !segment.delete(7));
     /// assert!(segment.postings("ramen").all(|posting| posting.is_deleted));
@@ -124,8 +124,8 @@ impl Segment {
     /// One segment with the live documents of all. It equals the segment that a buffer makes of them.
     ///
     /// ```
-    /// # use text_index::{Ascii, Buffer, Form, Segment};
-    /// # let (mut buffer, analyzer) = (Buffer::default(), Ascii(Form::LowerCase));
+    /// # use text_index::{Simple, Buffer, Form, Segment};
+    /// # let (mut buffer, analyzer) = (Buffer::default(), Simple(Form::LowerCase));
     /// let mut segments = [(1, "hot soup"), (2, "cold soup")].map(|(id, text)| {
     ///     buffer.add(id, text, &analyzer);
     ///     buffer.flush()
@@ -165,10 +165,10 @@ impl Segment {
     /// The size of its terms, postings, ids, lengths and marks.
     ///
     /// ```
-    /// # use text_index::{Ascii, Buffer, Form};
+    /// # use text_index::{Simple, Buffer, Form};
     /// # let mut buffer = Buffer::default();
     /// let text = "ramen ".repeat(1000);
-    /// buffer.add(7, &text, &Ascii(Form::LowerCase));
+    /// buffer.add(7, &text, &Simple(Form::LowerCase));
     /// assert!(buffer.flush().bytes() < text.len() / 5);
     /// ```
     pub fn bytes(&self) -> usize {

@@ -7,6 +7,7 @@ mod bloom_filter;
 pub mod btree_index;
 mod merkle;
 mod search;
+mod words;
 
 lab_kit::chapter! {
     title: "Storage and indexes",

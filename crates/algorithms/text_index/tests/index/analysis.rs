@@ -1,6 +1,6 @@
 //! What can be found in which script.
 
-use text_index::{Analyzer, Ascii, Buffer, Form, Formula, Prose, Query, Ranking, Search, Unicode};
+use text_index::{Analyzer, Buffer, Form, Formula, Prose, Query, Ranking, Search, Simple, Unicode};
 use unicode_normalization::UnicodeNormalization;
 
 fn finds_by(analyzer: &dyn Analyzer, query: &str, text: &str) -> bool {
@@ -215,13 +215,14 @@ fn each_form_keeps_what_it_says() {
     assert!(!finds(Form::LowerCase, "connected", "Connections"));
 }
 
+fn terms(analyzer: &dyn Analyzer, text: &str) -> Vec<(String, std::ops::Range<usize>)> {
+    let mut terms = Vec::new();
+    analyzer.analyze(text, &mut |term, at| terms.push((term.to_owned(), at)));
+    terms
+}
+
 #[test]
 fn any_text_gives_terms_in_order_and_on_ascii_both_analyzers_agree() {
-    let terms = |analyzer: &dyn Analyzer, text: &str| {
-        let mut terms = Vec::new();
-        analyzer.analyze(text, &mut |term, at| terms.push((term.to_owned(), at)));
-        terms
-    };
     bolero::check!().with_type::<String>().for_each(|text| {
         let ascii: String = text.bytes().map(|byte| char::from(byte & 0x7f)).collect();
         for form in [Form::AsWritten, Form::LowerCase, Form::Stemmed] {
@@ -230,7 +231,20 @@ fn any_text_gives_terms_in_order_and_on_ascii_both_analyzers_agree() {
                 assert!(!term.is_empty() && end <= at.start && text.get(at.clone()).is_some());
                 end = at.end;
             }
-            assert_eq!(terms(&Unicode(form), &ascii), terms(&Ascii(form), &ascii));
+            assert_eq!(
+                terms(&Simple(form), text).len(),
+                terms(&Simple(Form::AsWritten), text).len()
+            );
+            assert_eq!(terms(&Unicode(form), &ascii), terms(&Simple(form), &ascii));
         }
     });
+}
+
+#[test]
+fn both_analyzers_agree_on_composed_words_between_any_punctuation() {
+    let text = "Grandma’s “Éclair”—Udon…served\u{a0}cold ¿Niño? «ØL» Straße İzmir Phở ΟΔΥΣΣΕΥΣ καφές \
+                Йогурт ёлка ＴＥＡ，４５。ﬁsh soup हिन्दी தமிழ் שָׁלוֹם أَهْلاً، tea☕️time co\u{ad}op";
+    for form in [Form::AsWritten, Form::LowerCase, Form::Stemmed] {
+        assert_eq!(terms(&Simple(form), text), terms(&Unicode(form), text));
+    }
 }

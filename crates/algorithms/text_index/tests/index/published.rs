@@ -1,10 +1,10 @@
 //! Scores that others have published.
 
-use text_index::{Ascii, Buffer, Explanation, Form, Formula, Query, Ranking, Search};
+use text_index::{Buffer, Explanation, Form, Formula, Query, Ranking, Search, Simple};
 
 /// The score of the second text.
 fn explain(texts: &[&str], query: &str, ranking: Ranking) -> Explanation {
-    let (mut buffer, analyzer) = (Buffer::default(), Ascii(Form::LowerCase));
+    let (mut buffer, analyzer) = (Buffer::default(), Simple(Form::LowerCase));
     (0..).zip(texts).for_each(|(id, text)| buffer.add(id, text, &analyzer));
     let query = Query::parse(query, &analyzer).unwrap();
     Search::new(&[buffer.flush()], &query, ranking).explain(1).unwrap()

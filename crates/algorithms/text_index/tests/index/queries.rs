@@ -1,9 +1,9 @@
 //! The query language.
 
-use text_index::{Ascii, Form, Query, QueryError};
+use text_index::{Form, Query, QueryError, Simple};
 
 fn parse(text: &str) -> Result<Query, QueryError> {
-    Query::parse(text, &Ascii(Form::LowerCase))
+    Query::parse(text, &Simple(Form::LowerCase))
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::params::{Scoring, Settings};
 use kernel::order;
 use std::ops::Range;
-use text_index::{Ascii, Buffer, DocId, Explanation, Formula, Query, Ranking, Search, Segment};
+use text_index::{Buffer, DocId, Explanation, Formula, Query, Ranking, Search, Segment, Simple};
 
 /// An inverted index that changes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -55,7 +55,7 @@ impl Index {
         &mut self,
         range: Range<usize>,
         text: impl Fn(DocId) -> &'a str,
-        analyzer: Ascii,
+        analyzer: Simple,
     ) {
         for segment in &mut self.segments[range] {
             let mut buffer = Buffer::default();

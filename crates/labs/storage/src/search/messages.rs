@@ -1,5 +1,6 @@
 //! Events, actions and facts, with their words.
 
+use super::model::LIVE_MAX;
 use super::walk::Verdict;
 use kernel::decimal::fixed;
 use kernel::{Allowance, Budget, Said, Span, Tone};
@@ -48,13 +49,15 @@ pub enum Action {
     Add(Rc<str>),
     /// Turns from the query's lists to the whole index.
     Browse,
+    /// Deletes the stuffed text.
+    Unstuff,
 }
 
 impl Action {
     pub fn price(&self) -> Option<Budget> {
         match self {
             Action::Write | Action::Add(_) => Some(WRITES),
-            Action::Delete(_) => Some(DELETES),
+            Action::Delete(_) | Action::Unstuff => Some(DELETES),
             Action::Search | Action::Ask(_) => Some(QUERIES),
             Action::Stuff => Some(STUFFINGS),
             Action::Merge | Action::Refresh | Action::Browse => None,
@@ -72,6 +75,7 @@ impl Action {
             Action::Ask(query) => format!("Search for {query}"),
             Action::Add(text) => format!("Write “{text}”"),
             Action::Browse => "Show the index".to_owned(),
+            Action::Unstuff => "Delete the stuffed text".to_owned(),
         }
     }
 
@@ -87,17 +91,18 @@ impl Action {
             Action::Ask(query) => format!("ask {query}"),
             Action::Add(text) => format!("write {text}"),
             Action::Browse => "browse".to_owned(),
+            Action::Unstuff => "unstuff".to_owned(),
         }
     }
 
     /// Reads what [`Action::text`] wrote.
     pub fn read(text: &str) -> Option<Action> {
-        use Action::{Browse, Merge, Refresh, Search, Stuff, Write};
+        use Action::{Browse, Merge, Refresh, Search, Stuff, Unstuff, Write};
         match text.split_once(' ') {
             Some(("ask", query)) => Some(Action::Ask(query.into())),
             Some(("write", text)) => Some(Action::Add(text.into())),
             Some(("delete", id)) => id.parse().ok().map(Action::Delete),
-            _ => [Search, Write, Merge, Refresh, Stuff, Browse]
+            _ => [Search, Write, Merge, Refresh, Stuff, Browse, Unstuff]
                 .into_iter()
                 .find(|it| it.text() == text),
         }
@@ -130,7 +135,10 @@ pub enum Fact {
         id: DocId,
         term: String,
     },
-    Written(DocId),
+    /// A text, with its words if the user has typed them.
+    Written(DocId, Option<Rc<str>>),
+    /// A new text needs the place of this one, the oldest.
+    Full(DocId),
     Deleted {
         id: DocId,
         is_marked: bool,
@@ -141,6 +149,16 @@ pub enum Fact {
         wait: Span,
     },
     Merged(Merge),
+    /// The user asks a query, or walks the lists of the latest one again.
+    Asked {
+        query: Rc<str>,
+        is_again: bool,
+    },
+    /// The user has asked for a merge, or for a refresh. It may have nothing to do.
+    Forced {
+        is_merge: bool,
+        is_idle: bool,
+    },
     Looked {
         id: DocId,
         verdict: Verdict,
@@ -155,7 +173,20 @@ impl Fact {
     pub fn said(&self) -> Said {
         match self {
             Fact::Read { id, term } => Said::plain(format!("the list of “{term}” gets text {id}")),
-            Fact::Written(id) => Said::mark(Tone::Plain, format!("text {id} is written")),
+            Fact::Written(id, Some(words)) => {
+                Said::mark(Tone::Plain, format!("text {id} is written: “{words}”"))
+            }
+            Fact::Written(id, None) => Said::mark(Tone::Plain, format!("text {id} is written")),
+            Fact::Full(id) => {
+                Said::mark(Tone::Wait, format!("at most {LIVE_MAX} texts: text {id} is deleted"))
+            }
+            Fact::Asked { query, .. } => Said::plain(format!("the query “{query}” begins")),
+            Fact::Forced { is_merge, is_idle } => Said::plain(match (is_merge, is_idle) {
+                (true, true) => "the index has no segment to merge",
+                (true, false) => "a merge of all segments begins",
+                (false, true) => "the buffer is empty, so a refresh has nothing to do",
+                (false, false) => "a refresh begins before its time",
+            }),
             Fact::Deleted { id, is_marked: true } => {
                 Said::mark(Tone::Wait, format!("text {id} gets a delete mark"))
             }

@@ -14,10 +14,10 @@ use kernel::{
 };
 use std::ops::Range;
 use std::rc::Rc;
-use text_index::{Ascii, DocId, Form, Segment};
+use text_index::{DocId, Form, Segment, Simple};
 
 /// The most live texts. A further one replaces the oldest.
-const LIVE_MAX: usize = 8;
+pub const LIVE_MAX: usize = 8;
 /// The changing menu deletes a text when it has so many.
 const CHANGING_LIVE: usize = 6;
 /// The most texts of a run.
@@ -148,7 +148,7 @@ impl FullTextSearch {
             }
         }
         state.script.written += 1;
-        self.write(state, text, cx);
+        self.write(state, text, false, cx);
         if self.next_text(state).is_some() {
             let pause =
                 cx.delay(PAUSES, Delay::Between(WORD, if is_changing { WORD * 4 } else { WORD }));
@@ -175,18 +175,19 @@ impl FullTextSearch {
         state.refresh();
     }
 
-    fn write(&self, state: &mut State, words: Rc<str>, cx: Step<'_, '_>) {
+    fn write(&self, state: &mut State, words: Rc<str>, is_typed: bool, cx: Step<'_, '_>) {
         let oldest = state.live().next().map(|text| text.id);
         if let Some(oldest) = oldest.filter(|_| state.live().count() >= LIVE_MAX) {
+            cx.tell(Fact::Full(oldest));
             self.delete(state, oldest, cx);
         }
-        let id = self.store(state, words);
+        let id = self.store(state, words.clone());
         // A text that the run was reading begins again, under the next id.
         state.script.words = 0;
         let mut at = Time::ZERO;
         cx.record(|now| at = now);
         state.written_at.0.push(at);
-        cx.tell(Fact::Written(id));
+        cx.tell(Fact::Written(id, is_typed.then_some(words)));
         if self.settings.is_buffered() {
             cx.after_once(self.settings.refresh, Event::Refresh);
             self.ask(state);
@@ -248,18 +249,23 @@ impl FullTextSearch {
 
     /// Writes a text that has the query's words and repeats the last one, in place of an earlier such text.
     fn stuff(&self, state: &mut State, cx: Step<'_, '_>) {
-        if let Some(earlier) = state.stuffed() {
-            self.delete(state, earlier, cx);
-        }
-        let query = query::parse(&state.query, Ascii(Form::AsWritten));
+        self.unstuff(state, cx);
+        let query = query::parse(&state.query, Simple(Form::AsWritten));
         let wanted = query::words(&query).into_iter().filter(|word| !word.is_excluded);
         self.write(
             state,
             collection::stuffed(&wanted.map(|word| word.term).collect::<Vec<_>>()),
+            false,
             cx,
         );
         self.refresh(state, cx);
         Self::rank(state, cx);
+    }
+
+    fn unstuff(&self, state: &mut State, cx: Step<'_, '_>) {
+        if let Some(id) = state.stuffed() {
+            self.delete(state, id, cx);
+        }
     }
 
     /// The observer asks the query.
@@ -370,17 +376,34 @@ impl Model for FullTextSearch {
             self.ask(state);
         }
         match action {
-            Action::Search => self.look(state, 0, cx),
-            Action::Write => {
-                self.write(state, self.settings.texts.further_text(state.texts.len()).into(), cx)
+            Action::Search => {
+                cx.tell(Fact::Asked { query: state.query.clone(), is_again: true });
+                self.look(state, 0, cx);
             }
-            Action::Add(text) => self.write(state, text, cx),
-            Action::Merge if state.index.segments.is_empty() => {}
-            Action::Merge => self.merge(state, 0..state.index.segments.len(), cx),
-            Action::Refresh => self.refresh(state, cx),
+            Action::Write => self.write(
+                state,
+                self.settings.texts.further_text(state.texts.len()).into(),
+                false,
+                cx,
+            ),
+            Action::Add(text) => self.write(state, text, true, cx),
+            Action::Merge => {
+                let segments = state.index.segments.len();
+                cx.tell(Fact::Forced { is_merge: true, is_idle: segments == 0 });
+                if segments > 0 {
+                    self.merge(state, 0..segments, cx);
+                }
+            }
+            Action::Refresh => {
+                let is_idle = state.index.buffer.docs().next().is_none();
+                cx.tell(Fact::Forced { is_merge: false, is_idle });
+                self.refresh(state, cx);
+            }
             Action::Delete(id) => self.delete(state, id, cx),
             Action::Stuff => self.stuff(state, cx),
+            Action::Unstuff => self.unstuff(state, cx),
             Action::Ask(query) => {
+                cx.tell(Fact::Asked { query: query.clone(), is_again: false });
                 state.query = query;
                 self.ask(state);
                 if self.settings.by_hand { self.look(state, 0, cx) } else { Self::rank(state, cx) }
@@ -401,10 +424,15 @@ impl Model for FullTextSearch {
         );
     }
 
+    fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
+        out.extend(state.stuffed().map(|_| Action::Unstuff));
+    }
+
     fn accepts(&self, state: &State, action: &Action) -> bool {
         match action {
             Action::Search | Action::Merge | Action::Refresh | Action::Browse => true,
             Action::Write | Action::Stuff => state.has_room(),
+            Action::Unstuff => state.stuffed().is_some(),
             Action::Add(text) => state.has_room() && query::check_text(text).is_ok(),
             Action::Ask(query) => query::check_query(query).is_ok(),
             Action::Delete(id) => state.live().any(|text| text.id == *id),

@@ -3,7 +3,7 @@
 use super::index::Hit;
 use super::query;
 use std::rc::Rc;
-use text_index::{Ascii, DocId};
+use text_index::{DocId, Simple};
 
 /// A text that the engine has acknowledged.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -39,7 +39,7 @@ pub struct Reply {
 
 impl Reply {
     /// Compares hits with what reading every text finds.
-    pub fn judged(hits: Vec<Hit>, texts: &[Text], query: &str, analyzer: Ascii) -> Reply {
+    pub fn judged(hits: Vec<Hit>, texts: &[Text], query: &str, analyzer: Simple) -> Reply {
         let query = query::parse(query, analyzer);
         let difference = |text: &Text| {
             let is_found = hits.iter().any(|hit| hit.id == text.id);

@@ -3,7 +3,7 @@
 use super::collection::{Collection, Operator};
 use kernel::Range::{Linear, Switch};
 use kernel::Span;
-use text_index::{Ascii, Form, Formula, Ranking};
+use text_index::{Form, Formula, Ranking, Simple};
 
 kernel::choices! {
     /// The formula that orders the hits.
@@ -75,8 +75,8 @@ kernel::params! {
 
 impl Settings {
     /// The analyzer of the texts.
-    pub fn analyzer(&self) -> Ascii {
-        Ascii(match self.words {
+    pub fn analyzer(&self) -> Simple {
+        Simple(match self.words {
             Words::AsWritten => Form::AsWritten,
             Words::LowerCase => Form::LowerCase,
             Words::Stemmed => Form::Stemmed,

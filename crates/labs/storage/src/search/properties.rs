@@ -46,6 +46,13 @@ pub const LAWS: &[Law<FullTextSearch>] = &[
     }),
 ];
 
+/// Whether the hits and scores of the latest query are right.
+pub fn is_reply_right(state: &State) -> Holds {
+    let wrongs = [Difference::Missed, Difference::NoMatch, Difference::Deleted];
+    wrongs.into_iter().try_for_each(|it| without(state, it))?;
+    match_helps(&state.reply.0.hits).and_then(|()| saturates(state))
+}
+
 fn merges(facts: &[Fact]) -> impl Iterator<Item = &Merge> {
     facts.iter().filter_map(|fact| if let Fact::Merged(merge) = fact { Some(merge) } else { None })
 }

@@ -7,7 +7,7 @@ use widgets::tag::Tag;
 use yew::Html;
 
 use super::messages::{Answer, Hit, Part, Piece, Spread, Summary};
-use crate::search::query::foreign_syntax;
+use crate::search::query::{foreign_syntax, missed_operator};
 
 /// The classes that colour words and phrases. The picture has a row for so many of them.
 const COLOURS: [&str; 6] = ["word-0", "word-1", "word-2", "word-3", "word-4", "word-5"];
@@ -30,8 +30,8 @@ fn colour(phrase: usize) -> &'static str {
 pub fn verdict(answer: &Answer, summary: &Summary, query: &str) -> String {
     let (all, time) =
         (things(summary.passages, "passage", "passages"), measured_duration(answer.ms));
-    let hint =
-        foreign_syntax(query).map(|why| [" Note that ", why, "."].concat()).unwrap_or_default();
+    let hint = foreign_syntax(query).map(str::to_owned).or_else(|| missed_operator(query));
+    let hint = hint.map(|why| [" Note that ", &why, "."].concat()).unwrap_or_default();
     match answer.matches.passages {
         0 => format!("No hit among {all}. The search took {time}.{hint}"),
         hits => format!(

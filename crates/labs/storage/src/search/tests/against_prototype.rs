@@ -13,7 +13,7 @@ use kernel::rng::{below, keyed};
 use prototype::Index;
 use std::collections::{BTreeMap, BTreeSet};
 use text_index::{
-    Analyzer, Ascii, Buffer, Form, Formula, Query, Ranking, Search, Segment, Unicode,
+    Analyzer, Buffer, Form, Formula, Query, Ranking, Search, Segment, Simple, Unicode,
 };
 
 const WORDS: [&str; 7] = ["soup", "Soup", "THAI", "noodle", "rice", "42", "curry"];
@@ -40,7 +40,7 @@ fn both_find_the_same_documents_with_the_same_scores() {
             } else {
                 let (text, mut buffer) = (words(2, draw(3, 0, 9)).join(", "), Buffer::default());
                 plain.add(doc, &text);
-                buffer.add(doc, &text, &Ascii(Form::LowerCase));
+                buffer.add(doc, &text, &Simple(Form::LowerCase));
                 segments.push(buffer.flush());
             }
 

@@ -2,9 +2,9 @@
 
 use crate::search::collection::Collection;
 use crate::search::lesson::assert_says;
-use text_index::{Ascii, Buffer, Form, Formula, Query, Ranking, Search, Segment};
+use text_index::{Buffer, Form, Formula, Query, Ranking, Search, Segment, Simple};
 
-const ANALYZER: Ascii = Ascii(Form::LowerCase);
+const ANALYZER: Simple = Simple(Form::LowerCase);
 const BM25: Ranking = Ranking::new(Formula::Bm25);
 
 fn indexed(texts: &[&str]) -> [Segment; 1] {

@@ -7,7 +7,7 @@ use crate::search::model::Focus;
 use crate::search::query;
 use gloo::timers::callback::Timeout;
 use lab_kit::view::pick::Hear;
-use text_index::{Ascii, Form};
+use text_index::{Form, Simple};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use widgets::circle::Place;
@@ -90,7 +90,7 @@ fn plain(sight: &Sight<'_>, at: Rect) -> Tag {
 
 /// A query of two words, as three buttons.
 fn composer(sight: &Sight<'_>, at: Rect) -> Option<Tag> {
-    let words = query::terms(&sight.state.query, Ascii(Form::AsWritten));
+    let words = query::terms(&sight.state.query, Simple(Form::AsWritten));
     let (first, second) = (words.first()?, words.last()?);
     let nth = Operator::ALL.iter().position(|it| it.join(first, second) == *sight.state.query)?;
     let (operator, next) = (Operator::ALL[nth], Operator::ALL[(nth + 1) % Operator::ALL.len()]);
@@ -125,7 +125,7 @@ fn composer(sight: &Sight<'_>, at: Rect) -> Option<Tag> {
 fn next_word(sight: &Sight<'_>, word: &str, other: &str) -> String {
     let analyzer = sight.model.settings.analyzer();
     let form = if analyzer.0 == Form::AsWritten { Form::AsWritten } else { Form::LowerCase };
-    let own = |text: &str| query::terms(text, Ascii(form));
+    let own = |text: &str| query::terms(text, Simple(form));
     let (now, other) = (own(word).concat(), own(other).concat());
     let is_usable =
         |it: &String| *it != other && query::check_query(&Operator::And.join(it, &other)).is_ok();

@@ -41,17 +41,22 @@ impl Strip {
 }
 
 fn name(sight: &Sight<'_>, list: &List, at: Place, size: Size, room: f64) -> Tag {
-    let text = [if list.is_excluded { "NOT " } else { "" }, &list.term].concat();
+    let sign = if list.is_excluded { "NOT " } else { "" };
+    let text = [sign, &list.term].concat();
     let size = [size, Size::Normal]
         .into_iter()
         .find(|it| width(&text, *it) <= room)
         .unwrap_or(Size::Small);
-    let name = label(at, text)
-        .start()
-        .bold()
-        .size(size)
-        .colour(sight.colour(&list.term).unwrap_or_default());
-    name.within(room, if list.is_excluded { 2 } else { 1 }).draw()
+    let face = |text: &str| {
+        label(at, text)
+            .start()
+            .bold()
+            .size(size)
+            .colour(sight.colour(&list.term).unwrap_or_default())
+    };
+    let terms = Vec::from_iter(sight.walk.lists.iter().map(|it| it.term.as_str()));
+    let short = face(&list.term).abbreviated(&terms, room);
+    face(&[sign, &short].concat()).within(room, if list.is_excluded { 2 } else { 1 }).draw()
 }
 
 /// The lists above the scores, and their lower edge.

@@ -86,7 +86,7 @@ impl<'a> Sight<'a> {
             .and_then(|booked| frame.final_progress(booked, FLIGHT));
         let written = facts
             .iter()
-            .find_map(|fact| if let Fact::Written(id) = fact { Some(*id) } else { None });
+            .find_map(|fact| if let Fact::Written(id, _) = fact { Some(*id) } else { None });
         let read = usize::from(state.script.words) + usize::from(flight.is_some());
         let text = match written.filter(|_| flight.is_none()) {
             Some(id) => Some((id, state.texts[id as usize - 1].words.clone(), TEXT_WORDS_MAX)),

@@ -78,7 +78,7 @@ fn merge<'a>(sight: &Sight<'a>) -> Option<&'a Merge> {
         .iter()
         .rev()
         .find_map(|fact| if let Fact::Merged(it) = fact { Some(it) } else { None })?;
-    let is_of_write = sight.facts.iter().any(|fact| matches!(fact, Fact::Written(_)));
+    let is_of_write = sight.facts.iter().any(|fact| matches!(fact, Fact::Written(..)));
     (!is_of_write || !merge.dropped.is_empty() || !merge.is_neutral).then_some(merge)
 }
 
@@ -210,16 +210,19 @@ pub fn draw(sight: &Sight<'_>, cards: &[Card]) -> Tag {
     let word = |(row, term): (usize, &&str)| {
         let at = grid.word(row);
         let size = if width(term, Size::Normal) > at.width { Size::Small } else { Size::Normal };
-        let word = label(Rect::default().centre(), *term)
-            .start()
-            .size(size)
-            .colour(sight.colour(term).unwrap_or_default());
-        let word = if sight.colour(term).is_some() || is_arriving(sight, term) {
-            word.bold()
-        } else {
-            word
+        let face = |text: &str| {
+            let word = label(Rect::default().centre(), text)
+                .start()
+                .size(size)
+                .colour(sight.colour(term).unwrap_or_default());
+            if sight.colour(term).is_some() || is_arriving(sight, term) {
+                word.bold()
+            } else {
+                word
+            }
         };
-        glide(at.at(0.0, 0.5)).key(*term).child(word.within(at.width + 4.0, 1))
+        let short = face(term).abbreviated(&terms, at.width + 4.0);
+        glide(at.at(0.0, 0.5)).key(*term).child(face(&short))
     };
     let more = (hidden > 0).then(|| {
         label(grid.word(terms.len()).at(0.0, 0.5), format!("+{hidden} words")).start().note()
@@ -311,7 +314,10 @@ fn notes(sight: &Sight<'_>) -> Vec<(Colour, String)> {
         .iter()
         .filter_map(|fact| if let Fact::Refreshed { id, .. } = fact { Some(*id) } else { None })
         .collect();
-    let event = match (merge(sight), sight.facts.first(), &sight.arrival) {
+    let full = sight.facts.iter().find(|fact| matches!(fact, Fact::Full(_)));
+    let first = sight.facts.iter().find(|fact| !matches!(fact, Fact::Forced { .. }));
+    let event = match (merge(sight), first, &sight.arrival) {
+        _ if full.is_some() => full.map(|fact| fact.said().text),
         (Some(merge), ..) => Some(Fact::Merged(merge.clone()).said().text),
         (_, Some(fact @ Fact::Deleted { .. }), _) => Some(fact.said().text),
         (_, Some(Fact::Refreshed { .. }), None) => {

@@ -8,7 +8,7 @@ use crate::search::observer::Difference;
 use crate::search::query;
 use crate::search::walk::{Look, Verdict};
 use std::rc::Rc;
-use text_index::{Ascii, DocId, Form};
+use text_index::{DocId, Form, Simple};
 use widgets::diagram::{Colour, Fill, Rect, Size, Tile, glide, label, spotlight};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -160,7 +160,7 @@ fn is_unread(sight: &Sight<'_>, card: &Card) -> bool {
 /// The words of a text as they are written, each with its term. A long run of one word is counted.
 fn pieces(sight: &Sight<'_>, text: &str) -> Vec<(String, String)> {
     let (words, terms) = (
-        query::terms(text, Ascii(Form::AsWritten)),
+        query::terms(text, Simple(Form::AsWritten)),
         query::terms(text, sight.model.settings.analyzer()),
     );
     let pairs: Vec<_> = words.into_iter().zip(terms).collect();
