@@ -19,6 +19,10 @@ pub enum Action {
     Remove(Name),
     /// Removes a name that shares a slot with another, and asks for the other.
     RemoveSharer,
+    /// Makes a new filter of the names in the database.
+    Rebuild,
+    /// Tries to remove a name that is not taken, which is a lookup.
+    RemoveFree(Name),
 }
 
 impl Action {
@@ -26,8 +30,9 @@ impl Action {
         match self {
             Action::Ask(name) => format!("Ask for {name}"),
             Action::SignUp(name) => format!("Sign up {name}"),
-            Action::Remove(name) => format!("Remove {name}"),
+            Action::Remove(name) | Action::RemoveFree(name) => format!("Remove {name}"),
             Action::RemoveSharer => "Remove a name that shares a bit".to_owned(),
+            Action::Rebuild => "Rebuild the filter".to_owned(),
         }
     }
 
@@ -38,6 +43,8 @@ impl Action {
             Action::SignUp(name) => format!("sign-up {name}"),
             Action::Remove(name) => format!("remove {name}"),
             Action::RemoveSharer => "break".to_owned(),
+            Action::Rebuild => "rebuild".to_owned(),
+            Action::RemoveFree(name) => format!("leave {name}"),
         }
     }
 
@@ -46,7 +53,7 @@ impl Action {
             Some(("ask", name)) => Name::read(name).map(Action::Ask),
             Some(("sign-up", name)) => Name::read(name).map(Action::SignUp),
             Some(("remove", name)) => Name::read(name).map(Action::Remove),
-            _ => (text == "break").then_some(Action::RemoveSharer),
+            _ => [Action::RemoveSharer, Action::Rebuild].into_iter().find(|it| it.text() == text),
         }
     }
 }
@@ -72,5 +79,7 @@ kernel::worded! {
         Tested { free: u32, wrong: u32 } = Sense::PLAIN,
             "of {free} more free names, the filter says “perhaps” to {wrong}";
         NoneShared = Sense::PLAIN, "no two names were found that share a bit";
+        NotRemoved { name: Name } = Sense::PLAIN, "{name} is not signed up, so nothing is removed";
+        Rebuilt = Sense::mark(Tone::Ok), "the server builds a new filter from the names in the database";
     }
 }

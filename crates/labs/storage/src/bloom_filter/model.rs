@@ -65,6 +65,11 @@ impl Model for BloomFilter {
                     .for_each(|fact| state.tell(fact, cx));
             }
             Action::RemoveSharer => self.remove_sharer(state, cx),
+            Action::Rebuild => cx.tell(self.rebuild(state)),
+            Action::RemoveFree(name) => {
+                cx.tell(Fact::NotRemoved { name: name.clone() });
+                cx.tell(self.ask(state, name));
+            }
         }
     }
 
@@ -85,13 +90,15 @@ impl Model for BloomFilter {
         out.extend(self.sharer.map(Name::member).into_iter().flat_map(offer));
     }
 
-    fn by_hand(&self, _: &State, out: &mut Vec<Action>) {
+    fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
         out.push(Action::RemoveSharer);
+        out.extend(state.recent.0.is_damaged.then_some(Action::Rebuild));
     }
 
     fn accepts(&self, state: &State, action: &Action) -> bool {
         match action {
-            Action::Ask(_) | Action::RemoveSharer => true,
+            Action::Ask(_) | Action::RemoveSharer | Action::Rebuild => true,
+            Action::RemoveFree(name) => !state.database.has(name),
             Action::SignUp(name) => {
                 let is_free = !state.database.has(name) && !state.is_being_written(name);
                 is_free && state.database.has_room_for(name) && state.writes.contains(&None)

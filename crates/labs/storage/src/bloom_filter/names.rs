@@ -1,6 +1,8 @@
 //! User names: those that a reader types, those of a run, and sets of them.
 
+use std::cmp::Ordering;
 use std::fmt;
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 /// The first names that sign up. The others are `user16`, `user17` and so on.
@@ -14,11 +16,41 @@ const STRANGERS: [&str; 12] =
     ["zoe", "mia", "tom", "uma", "sam", "ray", "liv", "kai", "ben", "amy", "ian", "eli"];
 pub const LETTERS_MAX: usize = 16;
 /// So many names can differ from those at the start.
-const CHANGES_MAX: usize = 64;
+pub const CHANGES_MAX: usize = 64;
 
-/// A user name in lower case.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Name(Rc<str>);
+/// A user name in lower case. Two names are one if their capitals are the same: “straße” and “strasse”.
+#[derive(Clone, Debug)]
+pub struct Name {
+    /// The spelling that all its forms share.
+    folded: Rc<str>,
+    shown: Rc<str>,
+}
+
+impl PartialEq for Name {
+    fn eq(&self, other: &Name) -> bool {
+        self.folded == other.folded
+    }
+}
+
+impl Eq for Name {}
+
+impl PartialOrd for Name {
+    fn partial_cmp(&self, other: &Name) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl Ord for Name {
+    fn cmp(&self, other: &Name) -> Ordering {
+        self.folded.cmp(&other.folded)
+    }
+}
+
+impl Hash for Name {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.folded.hash(hasher);
+    }
+}
 
 impl Name {
     /// A typed name, unless it is empty, too long, or has a control character.
@@ -26,11 +58,21 @@ impl Name {
         let text = text.trim();
         let fits =
             (1..=LETTERS_MAX).contains(&text.chars().count()) && !text.contains(char::is_control);
-        fits.then(|| Name(text.to_ascii_lowercase().into()))
+        // Unicode's small “İ” is an “i” with a second dot.
+        let shown = text.to_lowercase().replace("i\u{307}", "i");
+        fits.then(|| Name {
+            folded: shown.to_uppercase().to_lowercase().into(),
+            shown: shown.into(),
+        })
+    }
+
+    /// A name of small ASCII letters and digits.
+    fn plain(text: Rc<str>) -> Name {
+        Name { folded: text.clone(), shown: text }
     }
 
     pub fn member(nth: u32) -> Name {
-        Name(
+        Name::plain(
             MEMBERS
                 .get(nth as usize)
                 .map_or_else(|| format!("{MEMBER_PREFIX}{nth}").into(), |name| (*name).into()),
@@ -40,18 +82,23 @@ impl Name {
     pub fn stranger(nth: u64) -> Name {
         let count = STRANGERS.len() as u64;
         let name = STRANGERS[(nth % count) as usize];
-        Name(if nth < count { name.into() } else { format!("{name}{}", nth / count).into() })
+        Name::plain(if nth < count { name.into() } else { format!("{name}{}", nth / count).into() })
     }
 
     pub fn as_str(&self) -> &str {
-        &self.0
+        &self.shown
+    }
+
+    /// What the filter hashes.
+    pub fn bytes(&self) -> &[u8] {
+        self.folded.as_bytes()
     }
 
     /// The inverse of [`Name::member`].
     fn member_number(&self) -> Option<u32> {
-        let first = MEMBERS.iter().position(|name| *name == self.as_str()).map(|nth| nth as u32);
+        let first = MEMBERS.iter().position(|name| **name == *self.folded).map(|nth| nth as u32);
         let other = || {
-            self.0
+            self.folded
                 .strip_prefix(MEMBER_PREFIX)?
                 .parse()
                 .ok()
@@ -63,7 +110,7 @@ impl Name {
 
 impl fmt::Display for Name {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
+        f.write_str(&self.shown)
     }
 }
 

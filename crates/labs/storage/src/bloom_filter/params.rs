@@ -143,6 +143,6 @@ impl BloomFilter {
     }
 
     pub(super) fn key(&self, name: &Name) -> Key {
-        Key::seeded(name.as_str().as_bytes(), self.seed)
+        Key::seeded(name.bytes(), self.seed)
     }
 }

@@ -1,10 +1,10 @@
 //! The three steps of *Play*: sign a name up, force a false positive, and ask whether one can happen.
 
 use super::messages::{Action, Fact};
-use super::names::{LETTERS_MAX, Name};
+use super::names::{CHANGES_MAX, LETTERS_MAX, Name};
 use super::params::{BloomFilter, Kind};
 use super::state::{State, Step};
-use kernel::{Machine, Model, Tone};
+use kernel::{Frame, Machine, Model, Tone};
 use lab_kit::measure::numbers::{count, list};
 use lab_kit::play::{Field, Outcome, Play, Script, Typed, facts, frame};
 
@@ -37,7 +37,9 @@ pub const PLAY: Play = Play {
         },
     ],
     outcome,
+    refusal,
     fault,
+    repair: "rebuild",
     question: "false-positive",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -55,7 +57,22 @@ pub fn read_action(state: &State, text: &str) -> Option<Action> {
     Some(match (joins, state.database.has(&name)) {
         (true, false) => Action::SignUp(name),
         (false, true) => Action::Remove(name),
-        _ => Action::Ask(name),
+        (true, true) => Action::Ask(name),
+        (false, false) => Action::RemoveFree(name),
+    })
+}
+
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let Frame { model, state, .. } = frame::<BloomFilter>(machine)?;
+    let action = model.read_action(state, action).filter(|it| !model.accepts(state, it))?;
+    let (Action::SignUp(name) | Action::Remove(name)) = &action else { return None };
+    Some(match (&action, state.database.has(name)) {
+        (Action::SignUp(_), true) => format!("“{name}” is signed up already."),
+        (Action::Remove(_), false) => format!("“{name}” is not signed up."),
+        _ if !state.database.has_room_for(name) => format!(
+            "A run keeps at most {CHANGES_MAX} of your sign-ups and removals, so “{name}” has no room. Remove a name that you signed up, or press “Start again”."
+        ),
+        _ => format!("A writer must finish its sign-up first. Then try “{name}” again."),
     })
 }
 
@@ -68,7 +85,9 @@ fn fault(script: &mut Script) -> Option<String> {
     let frame = script.frame::<BloomFilter>()?;
     let (model, state) = (*frame.model, frame.state);
     let latest = state.recent.0.step.clone().map(|(name, _)| name);
-    let names = latest.into_iter().chain(Name::read(ASKED)).chain((0..64).map(Name::stranger));
+    let typed = script.typed().and_then(Name::read);
+    let names =
+        typed.into_iter().chain(latest).chain(Name::read(ASKED)).chain((0..64).map(Name::stranger));
     let is_free =
         |name: &Name| !state.database.has(name) && !state.filter.contains(model.key(name));
     let forced = names.into_iter().find(is_free).and_then(|name| {
@@ -117,7 +136,11 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let Some((name, _)) =
         state.recent.0.step.as_ref().filter(|_| !matches!(fact, Fact::NoneShared))
     else {
-        return Some(Outcome::of_change(&model.say(fact), "Sign up a name."));
+        let advice = match fact {
+            Fact::Rebuilt => "No taken name is called free any more.",
+            _ => "Sign up a name.",
+        };
+        return Some(Outcome::of_change(&model.say(fact), advice));
     };
     let mut slots = Vec::new();
     for slot in model.slots_of(state, name) {
@@ -126,7 +149,21 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         }
     }
     let unit = if model.settings.kind == Kind::Counting { "counter" } else { "bit" };
-    Some(Seen { model, state, name, slots, unit }.outcome(fact).marking(name.as_str()))
+    let mut outcome = Seen { model, state, name, slots, unit }.outcome(fact);
+    let same_step = frame.recent.iter().rev().take_while(|it| it.step == frame.step);
+    if same_step.clone().any(|it| matches!(it.fact, Fact::NotRemoved { .. })) {
+        outcome.text.insert_str(0, "Nothing was removed. ");
+    }
+    let removed =
+        same_step.clone().find(|it| matches!(it.fact, Fact::Removed { .. })).map(|it| &it.fact);
+    if let (Some(Fact::Removed { name: other }), Fact::Taken { .. } | Fact::Trusted { .. }) =
+        (removed, fact)
+    {
+        outcome.text = format!(
+            "“{other}” is removed, and shared a {unit} with “{name}”. That did no harm: the filter still says “perhaps” to “{name}”."
+        );
+    }
+    Some(outcome.marking(name.as_str()))
 }
 
 impl Seen<'_> {
@@ -200,7 +237,11 @@ impl Seen<'_> {
                     "“{name}” is taken. All its {unit}s are set, and the server did not ask the database."
                 ),
             ),
-            Fact::Taken { .. } | Fact::Tested { .. } | Fact::NoneShared => (
+            Fact::Taken { .. }
+            | Fact::Tested { .. }
+            | Fact::NoneShared
+            | Fact::Rebuilt
+            | Fact::NotRemoved { .. } => (
                 Tone::Ok,
                 format!(
                     "“{name}” is taken. All its {unit}s are set, so the filter said “perhaps”, and the database confirmed it."
@@ -294,5 +335,49 @@ mod tests {
         PLAY.finish(entry, &mut run);
         let text = outcome(run.machine()).unwrap().text;
         assert!(text.ends_with("10 fell to 0 when “ann” was removed."), "{text}");
+    }
+
+    #[test]
+    fn capitals_of_any_script_make_no_other_name() {
+        for (signed, asked) in [
+            ("Émile", "émile"),
+            ("josé", "JOSÉ"),
+            ("Иван", "иван"),
+            ("ΝΙΚΟΣ", "νικοσ"),
+            ("Strauß", "STRAUSS"),
+            ("İpek", "ipek"),
+            ("ışık", "IŞIK"),
+        ] {
+            let text = after("by-hand", &[&format!("join {signed}"), &format!("ask {asked}")]);
+            assert!(text.starts_with(&format!("“{}” is taken.", asked.to_lowercase())), "{text}");
+        }
+        assert!(after("by-hand", &["join Strauß"]).starts_with("“strauß” is signed up."));
+    }
+
+    #[test]
+    fn the_name_after_the_last_is_told_the_limit() {
+        let entry = lab_kit::testing::entry::<BloomFilter>();
+        let mut run = entry.run("by-hand").unwrap();
+        (0..64).for_each(|nth| lab_kit::presses::press(entry, &mut run, &format!("join n{nth}")));
+        assert!(refusal(run.machine(), "join n64").unwrap().contains("at most 64"));
+        lab_kit::presses::press(entry, &mut run, "leave n0");
+        assert_eq!(refusal(run.machine(), "join n64"), None);
+    }
+
+    #[test]
+    fn a_rebuild_repairs_cleared_bits() {
+        let entry = lab_kit::testing::entry::<BloomFilter>();
+        let scene = "by-hand&filled=on&mistake=clear-bits";
+        let (mut run, _) = lab_kit::presses::pressed(entry, scene, &["leave ann"]);
+        let repair = entry.repair(run.machine()).unwrap();
+        lab_kit::presses::press(entry, &mut run, &repair.text);
+        let Frame { model, state, .. } = frame::<BloomFilter>(run.machine()).unwrap();
+        assert!(state.database.iter().all(|name| state.filter.contains(model.key(&name))));
+        assert_eq!(entry.repair(run.machine()), None);
+    }
+
+    #[test]
+    fn the_removal_of_a_free_name_says_that_nothing_was_removed() {
+        assert!(after("by-hand", &["leave zoe"]).starts_with("Nothing was removed. “zoe” is free"));
     }
 }

@@ -48,6 +48,14 @@ impl BloomFilter {
         state
     }
 
+    /// Makes a new filter of the names in the database.
+    pub(super) fn rebuild(&self, state: &mut State) -> Fact {
+        let mut filter = AnyFilter::new(&self.settings);
+        state.database.iter().for_each(|name| filter.insert(self.key(&name), Mistake::None));
+        (state.filter, state.recent) = (Rc::new(filter), Aside::default());
+        Fact::Rebuilt
+    }
+
     pub(super) fn slots_of(&self, state: &State, name: &Name) -> Vec<u32> {
         state.filter.slots_of(self.key(name))
     }

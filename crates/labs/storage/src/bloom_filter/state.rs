@@ -48,6 +48,8 @@ pub struct Recent {
     pub changes: Vec<Change>,
     /// The latest sign-up that wrote an old copy over newer bits.
     pub stale: Option<Write>,
+    /// Whether a mistake has lowered a slot, so that taken names may be called free.
+    pub is_damaged: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -74,6 +76,9 @@ impl State {
         match &fact {
             Fact::SignedUp { name } => self.acknowledged.set(name, true),
             Fact::Removed { name } => self.acknowledged.set(name, false),
+            Fact::Cleared { .. } | Fact::Wrapped { .. } | Fact::Overwritten { .. } => {
+                self.recent.0.is_damaged = true
+            }
             _ => {}
         }
         cx.tell(fact);

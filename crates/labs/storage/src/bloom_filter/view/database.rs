@@ -45,6 +45,7 @@ pub fn draw(
         - entries.iter().map(|it| it.width + GAP).sum::<f64>();
     let (extra, mut left) = ((spare / entries.len().max(1) as f64).min(24.0), room.x);
     let slots = model.settings.slots();
+    let shown = Vec::from_iter(entries.iter().map(|entry| entry.name.as_str()));
     let one = |entry: &Entry| {
         let rect = Rect { x: left, width: entry.width + extra, ..room };
         left = rect.right() + GAP;
@@ -53,7 +54,8 @@ pub fn draw(
             Some(_) => Fill::Tint,
             None => Fill::Outline,
         };
-        let tile = Tile::new(entry.name.as_str())
+        let name = label(layout.name, entry.name.as_str()).size(Size::Small).bold();
+        let tile = Tile::new(name.abbreviated(&shown, rect.width - 4.0))
             .note(entry.note)
             .colour(entry.role.unwrap_or(Colour::Soft))
             .fill(fill);
