@@ -11,6 +11,10 @@ pub(super) const EDGE: &str = "With edge splits, ascending keys halve no page";
 
 pub(super) const SPLIT: &str = "A page is split";
 pub(super) const READ: &str = "A page is read from disk";
+pub(super) const GROWS: &str = "A tree grows by a level";
+pub(super) const FITS: &str = "No buffer pool exceeds its capacity";
+pub(super) const WRITTEN: &str = "A changed page is written to make room";
+pub(super) const WHOLE: &str = "In the end every page of every tree is in order";
 
 pub(super) const LAWS: &[Law<IndexPages>] = &[
     Law::always_told(FOUND, found),
@@ -18,15 +22,11 @@ pub(super) const LAWS: &[Law<IndexPages>] = &[
         seen(facts, |work| work.edge_splits + work.inner_splits > 0)
     }),
     Law::always_told(EDGE, edge),
-    Law::sometimes_told("A tree grows by a level", |_, _, facts| {
-        seen(facts, |work| work.grown > 0)
-    }),
-    Law::always_told("No buffer pool exceeds its capacity", fits),
+    Law::sometimes_told(GROWS, |_, _, facts| seen(facts, |work| work.grown > 0)),
+    Law::always_told(FITS, fits),
     Law::sometimes_told(READ, |_, _, facts| seen(facts, |work| work.read > 0)),
-    Law::sometimes_told("A changed page is written to make room", |_, _, facts| {
-        seen(facts, |work| work.written > 0)
-    }),
-    Law::at_rest("In the end every page of every tree is in order", whole),
+    Law::sometimes_told(WRITTEN, |_, _, facts| seen(facts, |work| work.written > 0)),
+    Law::at_rest(WHOLE, whole),
 ];
 
 /// The table of a kind of keys.

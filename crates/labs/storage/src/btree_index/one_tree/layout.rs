@@ -1,5 +1,6 @@
 //! Where the pages stand. A leaf is a column of keys, so that a phone has room for many leaves.
 
+use super::words::Request;
 use super::{PAGE_KEYS, State};
 use crate::btree_index::tree::PageId;
 use widgets::circle::Place;
@@ -49,9 +50,13 @@ pub(super) fn sheets(state: &State, canvas: Canvas) -> Vec<Sheet> {
 
     let spare = room.width - FOLDED_WIDTH * leaves.len() as f64;
     let open = leaves.len().min((spare / (KEY_WIDTH - FOLDED_WIDTH)) as usize);
-    let focus = state.tree.leaf_of(state.trip.as_ref().map_or(0, |trip| trip.request.key()));
-    let focus = leaves.iter().position(|id| *id == focus).unwrap_or(0);
-    let first = focus.saturating_sub(open / 2).min(leaves.len() - open);
+    let place = |key| leaves.iter().position(|id| *id == state.tree.leaf_of(key)).unwrap_or(0);
+    let [from, to] = match state.trip.as_ref().map(|trip| trip.request) {
+        Some(Request::Scan(from, to)) => [from, to],
+        request => [request.map_or(0, Request::key); 2],
+    }
+    .map(place);
+    let first = (from + to).div_ceil(2).saturating_sub(open / 2).min(from).min(leaves.len() - open);
     let (step, mut left) = (spare / open as f64 + FOLDED_WIDTH, room.x);
     for (nth, id) in leaves.iter().enumerate() {
         let (step, width, slots) = match (first..first + open).contains(&nth) {

@@ -1,4 +1,4 @@
-//! The lab's second model: one small tree with the user's keys.
+//! The lab's driver: one small tree with the user's keys.
 //!
 //! Tree and pool are those of the library. This model only reads the pages of a request one by one.
 
@@ -16,7 +16,7 @@ pub(super) use play::PLAY;
 use super::pool::Pool;
 use super::tree::{Cut, Page, PageId, Policy, Shape, Touch, Tree};
 use super::{IndexPages, Setup, properties};
-use kernel::{Class, Cx, Draw, Holds, Law, Model, Said, Search, Span};
+use kernel::{Class, Cx, Draw, Figure, Holds, Law, Model, Said, Search, Span};
 use lab_kit::check::seen;
 use lab_kit::play::Driver;
 use words::{Action, Event, Fact, Request};
@@ -189,23 +189,24 @@ impl State {
             Request::Insert(_) if self.is_full() => Phase::NoRoom,
             Request::Insert(_) if is_tight && trip.phase == Phase::Reading => Phase::Overflowing,
             Request::Insert(_) => {
-                self.insert(key, trip);
+                self.insert(key, trip, cx);
                 let is_shared = is_tight && trip.splits.is_empty();
                 if is_shared { Phase::Shared } else { Phase::Inserted }
             }
         };
-        trip.splits.iter().for_each(|split| cx.tell(Fact::Split(*split)));
         cx.tell(Fact::Reached(trip.request, trip.phase));
     }
 
-    fn insert(&mut self, key: Key, trip: &mut Trip) {
+    fn insert(&mut self, key: Key, trip: &mut Trip, cx: &mut Cx<'_, OneTree>) {
         let root = self.tree.root();
         // The path has been read already.
         for touch in self.put(key).into_iter().skip(trip.pages.len()) {
             trip.touch(&mut self.pool, touch, self.tree.pages());
-            if let Touch::Split(Cut { page, into, is_leaf, .. }) = touch {
+            if let Touch::Split(Cut { page, into, is_leaf, is_edge }) = touch {
                 let (is_root, separator) = (page == root, self.smallest(into));
-                trip.splits.push(Split { halves: [page, into], is_leaf, is_root, separator });
+                let split = Split { halves: [page, into], is_leaf, is_root, separator };
+                trip.splits.push(split);
+                cx.tell(Fact::Split { split, is_at_edge: is_edge });
             }
         }
     }
@@ -238,6 +239,24 @@ fn found(state: &State) -> Holds {
     lost.map_or(Ok(()), |key| Err(format!("key {key} is not found").into()))
 }
 
+fn splits_at_edge(model: &OneTree, state: &State, facts: &[Fact]) -> Holds {
+    let key = state.trip.as_ref().map(|trip| trip.request.key());
+    let is_halved = facts.iter().any(|it| matches!(it, Fact::Split { is_at_edge: false, .. }));
+    match is_halved && model.concerns(properties::EDGE) && state.keys.last().copied() == key {
+        true => Err("the largest key halved a page".into()),
+        false => Ok(()),
+    }
+}
+
+fn fits(pool: &Pool) -> Holds {
+    match (pool.used(), pool.room()) {
+        (used, room) if used > room => {
+            Err(format!("a pool with room for {room} pages holds {used}").into())
+        }
+        _ => Ok(()),
+    }
+}
+
 fn has_seen(state: &State, is_seen: fn(&Trip) -> bool) -> Holds {
     seen(state.trip.as_ref().is_some_and(is_seen))
 }
@@ -256,6 +275,17 @@ impl Model for OneTree {
         }),
         Law::sometimes(properties::READ, |_, state, _| {
             has_seen(state, |it| !it.from_disk.is_empty())
+        }),
+        Law::always_told(properties::EDGE, splits_at_edge),
+        Law::sometimes(properties::GROWS, |_, state, _| {
+            has_seen(state, |it| it.splits.iter().any(|split| split.is_root))
+        }),
+        Law::always(properties::FITS, |_, state: &State, _| fits(&state.pool)),
+        Law::sometimes(properties::WRITTEN, |_, state, _| {
+            has_seen(state, |it| !it.to_disk.is_empty())
+        }),
+        Law::at_rest(properties::WHOLE, |_, state: &State, _| {
+            state.tree.check().map_err(|flaw| flaw.to_string().into())
         }),
     ];
     const MESSAGES: bool = false;
@@ -277,11 +307,16 @@ impl Model for OneTree {
         out.extend(all.into_iter().filter(|action| self.accepts(state, action)));
     }
 
+    fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
+        out.extend(Some(Action::Restore).filter(|action| self.accepts(state, action)));
+    }
+
     fn accepts(&self, state: &State, action: &Action) -> bool {
         state.trip.as_ref().is_none_or(Trip::is_over)
             && match action {
                 Action::Next => state.next_key() <= KEY_MAX,
                 Action::Pool(pages) => *pages != state.pool.room(),
+                Action::Restore => state.pool.room() < self.pool_pages,
                 Action::Ask(_) | Action::Random | Action::Clear => true,
             }
     }
@@ -299,6 +334,7 @@ impl Model for OneTree {
                 *state = self.holding(&[]);
                 cx.tell(Fact::Cleared);
             }
+            Action::Restore => self.on_action(state, Action::Pool(self.pool_pages), cx),
             Action::Pool(pages) => {
                 state.pool.resize(pages);
                 state.trip = None;
@@ -314,6 +350,19 @@ impl Model for OneTree {
             cx.after(BEAT, Event::Next);
         }
         state.trip = Some(trip);
+    }
+
+    fn figures(&self, state: &State) -> Vec<Figure> {
+        let count =
+            |key, label, count: u64| Figure { key, label, value: Some(count as f64), unit: "" };
+        let traffic = state.pool.traffic();
+        vec![
+            count("keys", "Keys", state.keys.len() as u64),
+            count("pages", "Pages", state.tree.pages().into()),
+            count("levels", "Levels", state.tree.height().into()),
+            count("read", "Pages read from disk", traffic.read),
+            count("written", "Pages written to disk", traffic.written),
+        ]
     }
 
     fn say(&self, fact: &Fact) -> Said {
@@ -342,6 +391,16 @@ impl Driver for OneTree {
 
     fn build(params: &[i64]) -> Result<OneTree, String> {
         Setup::of(params).map(|it| OneTree { policy: it.policy, pool_pages: it.pool_pages })
+    }
+
+    fn concerns(&self, law: &str) -> bool {
+        law != properties::EDGE || self.policy.split != super::tree::Split::Middle
+    }
+
+    fn warning(&self, state: &State, law: &str) -> Option<String> {
+        let (room, pages) = (state.pool.room(), state.tree.pages());
+        (law == properties::FITS && room < pages)
+            .then(|| format!("Slow: only {room} of {pages} pages fit in memory"))
     }
 
     fn summary(&self, state: &State) -> String {

@@ -4,8 +4,9 @@ use super::words::{Action, Request};
 use super::{KEY_MAX, KEYS_MAX, Key, OneTree, PAGE_KEYS, Phase, State, Trip};
 use crate::btree_index::action::Which;
 use crate::btree_index::model::IndexPages;
+use crate::words::all_of;
 use kernel::{Machine, Tone};
-use lab_kit::measure::numbers::{counted, list};
+use lab_kit::measure::numbers::counted;
 use lab_kit::play::{AnyDriver, Field, Outcome, Play, Script, Typed, facts, frame};
 
 /// The pool that *Break it* leaves: hardly more than the way down to a row.
@@ -23,21 +24,53 @@ pub const PLAY: Play = Play {
         example: "42",
         typed: Typed::Numbers,
         buttons: &[
-            ("Insert", |key| action("put:", key, "")),
-            ("Find", |key| action("find:", key, "")),
-            ("Scan", |keys| action("scan:", keys, ", or a range such as 20-60")),
+            ("Insert", |key| action("put:", key)),
+            ("Find", |key| action("find:", key)),
+            ("Scan", |keys| action("scan:", range(keys).as_deref().unwrap_or(keys))),
         ],
     }],
     outcome,
+    refusal,
     fault,
+    repair: "restore",
     question: "evict",
     tested: crate::btree_index::story::TESTED,
     ..Play::NONE
 };
 
-fn action(verb: &str, value: &str, more: &str) -> Result<String, String> {
+fn action(verb: &str, value: &str) -> Result<String, String> {
     let action = Action::read(&[verb, value].concat()).map(Action::text);
-    action.ok_or_else(|| format!("Type a whole number from 0 to {KEY_MAX}{more}."))
+    let range = "Scan also takes a range, such as 20-60.";
+    action.ok_or_else(|| {
+        format!("Type a whole number from 0 to {KEY_MAX}, or several with commas. {range}")
+    })
+}
+
+/// A range as an action has it, however it was typed.
+fn range(text: &str) -> Option<String> {
+    ["...", "..", "-", "~", "to", ",", " "].into_iter().find_map(|between| {
+        let (from, to) = text.split_once(between)?;
+        let (a, b): (u16, u16) = (from.trim().parse().ok()?, to.trim().parse().ok()?);
+        // “1,000” is one number.
+        let is_grouped = matches!(between, "," | " ") && to.len() == 3 && to.starts_with('0');
+        (!is_grouped).then(|| format!("{}-{}", a.min(b), a.max(b)))
+    })
+}
+
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let state = frame::<OneTree>(machine)?.state;
+    Some(match Action::read(action)? {
+        _ if state.trip.as_ref().is_some_and(|trip| !trip.is_over()) => {
+            "The tree takes one request at a time. Wait for the result of this one.".to_owned()
+        }
+        Action::Next if state.next_key() > KEY_MAX => format!(
+            "The tree has {KEY_MAX}, the largest key here. Insert a smaller key, or press “Start again”."
+        ),
+        Action::Pool(_) | Action::Restore => {
+            format!("The memory has {} pages already.", state.pool.room())
+        }
+        _ => return None,
+    })
 }
 
 fn state<'a>(script: &'a Script) -> Option<&'a State> {
@@ -55,8 +88,10 @@ fn fault(script: &mut Script) -> Option<String> {
     };
     script.settle()?;
     let room = |state: &State| u32::from(state.tree.height()) + 2;
+    let mut added = Vec::new();
     while state(script).is_some_and(|it| it.tree.pages() <= room(it)) {
         play(script, Action::Next).or_else(|| play(script, Action::Random))?;
+        added.push(state(script)?.trip.as_ref()?.request.key());
     }
     let room = room(state(script)?);
     let shrinks = state(script)?.pool.room() > room;
@@ -73,12 +108,19 @@ fn fault(script: &mut Script) -> Option<String> {
         None => Request::Find(state.keys.iter().copied().find(is_on_disk)?),
     };
     script.act(&Action::Ask(request).text())?;
-    Some(match shrinks {
-        true => {
-            format!("Shrink the memory to {room} pages, then {}", request.words().to_lowercase())
-        }
-        false => request.words() + ", whose leaf is on disk",
-    })
+    let grow = match added[..] {
+        [] => None,
+        [key] => Some(format!("insert {key}")),
+        _ => Some(format!("insert {} more keys", added.len())),
+    };
+    let mut moves = Vec::from_iter(grow);
+    moves.extend(shrinks.then(|| format!("shrink the memory to {room} pages")));
+    let then = if moves.is_empty() { "" } else { "then " };
+    let why = if shrinks { "" } else { ", whose leaf is on disk" };
+    moves.push([then, &request.words().to_lowercase(), why].concat());
+    let mut label = moves.join(", ");
+    label[..1].make_ascii_uppercase();
+    Some(label)
 }
 
 fn plain_fault(
@@ -114,10 +156,10 @@ fn of_trip(state: &State, trip: &Trip) -> Outcome {
         Phase::NoRoom => (
             Tone::Wait,
             format!(
-                "Key {key} was not inserted, because this picture ends at {KEYS_MAX} keys. “Empty the tree” is under More faults."
+                "Key {key} was not inserted, because this picture ends at {KEYS_MAX} keys. Press “Start again” to insert more."
             ),
         ),
-        _ if !trip.from_disk.is_empty() => (Tone::Lost, slowed(state, trip)),
+        _ if !trip.from_disk.is_empty() => slowed(state, trip),
         Phase::Answered => (Tone::Ok, answered(state, trip)),
         Phase::Inserted | Phase::Shared => (Tone::Ok, inserted(state, trip)),
     };
@@ -164,7 +206,7 @@ fn result(state: &State, request: Request) -> String {
         Request::Find(key) => format!("Key {key} is not in the tree"),
         Request::Scan(from, to) => {
             let keys = Vec::from_iter(state.range(from, to).iter().map(Key::to_string));
-            let keys = if keys.is_empty() { "no key".to_owned() } else { list(&keys) };
+            let keys = if keys.is_empty() { "no key".to_owned() } else { all_of(&keys) };
             format!("The scan from {from} to {to} found {keys}")
         }
     }
@@ -189,16 +231,22 @@ fn answered(state: &State, trip: &Trip) -> String {
     }
 }
 
-fn slowed(state: &State, trip: &Trip) -> String {
+fn slowed(state: &State, trip: &Trip) -> (Tone, String) {
+    let (room, pages) = (state.pool.room(), state.tree.pages());
+    let (tone, why) = match room < pages {
+        true => (Tone::Lost, format!("only {room} of {pages} pages fit in memory")),
+        false => (
+            Tone::Wait,
+            format!(
+                "the memory was smaller before. All {pages} pages fit now, so each page is read only once"
+            ),
+        ),
+    };
     let written = match trip.to_disk.len() {
         0 => String::new(),
         pages => [" and ", &counted(pages as u32, "write")].concat(),
     };
-    format!(
-        "{}. That took {} from disk{written}, because only {} of {} pages fit in memory.",
-        result(state, trip.request),
-        counted(trip.from_disk.len() as u32, "slow read"),
-        state.pool.room(),
-        state.tree.pages(),
-    )
+    let (result, reads) =
+        (result(state, trip.request), counted(trip.from_disk.len() as u32, "slow read"));
+    (tone, format!("{result}. That took {reads} from disk{written}, because {why}."))
 }

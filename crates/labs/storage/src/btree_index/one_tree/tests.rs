@@ -74,6 +74,71 @@ fn every_tree_up_to_the_limit_can_be_broken_and_drawn() {
     }
 }
 
+#[test]
+fn after_the_repair_a_slow_read_blames_the_smaller_memory_of_before() {
+    let mut run = start();
+    break_it(&mut run);
+    let repair = entry::<IndexPages>().repair(run.machine()).unwrap();
+    press(&mut run, &repair.text);
+    let text = press(&mut run, "scan:0-999");
+    assert!(text.contains("the memory was smaller before. All 5 pages fit now"), "{text}");
+    assert!(!press(&mut run, "scan:0-999").contains("disk"));
+    assert_eq!(entry::<IndexPages>().repair(run.machine()), None);
+}
+
+#[test]
+fn the_fault_names_each_key_that_it_inserts() {
+    let label = entry::<IndexPages>().fault(start().machine()).unwrap().label;
+    assert_eq!(label, "Insert 81, shrink the memory to 4 pages, then insert 20");
+}
+
+#[test]
+fn the_field_takes_lists_and_ranges() {
+    let field = PLAY.fields[0];
+    for list in ["5, 15", "5 15", "5,15"] {
+        assert_eq!(field.enter(list).unwrap(), ["put:5", "put:15"]);
+        assert_eq!(field.press(2, list).unwrap(), ["scan:5-15"]);
+    }
+    for range in ["20-60", "20 - 60", "20..60", "20...60", "60-20", "20 to 60"] {
+        assert_eq!(field.enter(range).unwrap(), ["scan:20-60"], "{range}");
+    }
+    for wrong in ["1,000", "1 000", "2.5", "-5", "1000", "20-6000"] {
+        assert!(field.enter(wrong).unwrap_err().contains("0 to 999"), "{wrong}");
+    }
+}
+
+#[test]
+fn a_long_scan_names_all_its_keys_and_opens_their_leaves() {
+    let mut run = start();
+    (0..32).for_each(|_| _ = press(&mut run, "next"));
+    let text = press(&mut run, "scan:84-99");
+    assert!((84..=99).all(|key| text.contains(&format!(" {key}"))), "{text}");
+    #[cfg(feature = "view")]
+    {
+        let state = frame::<OneTree>(run.machine()).unwrap().state;
+        let sheets = super::layout::sheets(state, widgets::diagram::Canvas::NARROW);
+        assert!((84..=99).all(|key| sheets[state.tree.leaf_of(key) as usize].slots > 0));
+    }
+}
+
+#[test]
+fn one_tree_has_figures_and_all_properties_of_the_lab() {
+    let mut run = start();
+    break_it(&mut run);
+    assert!(run.machine().figures().iter().any(|it| it.key == "read" && it.value == Some(1.0)));
+    let warning = entry::<IndexPages>().warning(run.machine(), super::properties::FITS);
+    assert_eq!(warning.unwrap(), "Slow: only 4 of 5 pages fit in memory");
+    let has = |name| run.laws().iter().any(|law| law.name == name);
+    assert!(<IndexPages as kernel::Model>::LAWS.iter().all(|law| has(law.name)));
+}
+
+#[test]
+fn the_key_after_the_largest_names_the_limit() {
+    let mut run = start();
+    press(&mut run, "put:999");
+    assert!((PLAY.refusal)(run.machine(), "next").unwrap().contains("999, the largest key"));
+}
+
 #[cfg(feature = "view")]
 fn assert_drawn_apart(state: &super::State) {
     use widgets::diagram::Canvas;

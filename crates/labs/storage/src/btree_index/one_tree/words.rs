@@ -23,6 +23,8 @@ pub(super) enum Action {
     Random,
     Clear,
     Pool(u32),
+    /// Gives a shrunk pool the pages of the parameter again.
+    Restore,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -34,7 +36,7 @@ pub(super) enum Event {
 pub(super) enum Fact {
     Began(Request),
     Read { keys: Vec<Key>, is_from_disk: bool },
-    Split(Split),
+    Split { split: Split, is_at_edge: bool },
     Reached(Request, Phase),
     Cleared,
     Resized(u32),
@@ -81,6 +83,7 @@ impl Action {
             Action::Random => "Insert random key".to_owned(),
             Action::Clear => "Empty the tree".to_owned(),
             Action::Pool(pages) => format!("Give the buffer pool {pages} pages"),
+            Action::Restore => "Restore the memory".to_owned(),
         }
     }
 
@@ -94,6 +97,7 @@ impl Action {
             Action::Random => "random".to_owned(),
             Action::Clear => "clear".to_owned(),
             Action::Pool(pages) => format!("pool:{pages}"),
+            Action::Restore => "restore".to_owned(),
         }
     }
 
@@ -105,7 +109,7 @@ impl Action {
             Some(("pool", rest)) => {
                 rest.parse().ok().filter(|it| (2..=POOL_PAGES_MAX).contains(it)).map(Action::Pool)
             }
-            _ => [Action::Next, Action::Random, Action::Clear]
+            _ => [Action::Next, Action::Random, Action::Clear, Action::Restore]
                 .into_iter()
                 .find(|it| it.text() == text),
         }
@@ -122,7 +126,7 @@ impl Fact {
             Fact::Read { ref keys, .. } => {
                 Said::plain(format!("the page {} is read in memory", page(keys)))
             }
-            Fact::Split(Split { is_leaf, separator, .. }) => {
+            Fact::Split { split: Split { is_leaf, separator, .. }, .. } => {
                 let page = if is_leaf { "a leaf" } else { "an inner page" };
                 Said::mark(Tone::Plain, format!("{page} splits, and its parent gets {separator}"))
             }
