@@ -41,7 +41,11 @@ test("two CSV files are compared, whatever their order and encoding", async () =
   await panel.getByRole("cell", { name: "line 4, duplicate key: id “7”, count “4”" }).waitFor();
   await load("A", "1,apple,3\n2,pear,4\n");
   await load("B", "1,apple,9\n2,pear,4\n");
-  await panel.getByText('The files differ in their columns. Not compared: "3" (only in A), "9" (only in B).').waitFor();
+  await panel.getByText("The first rows are compared as data").waitFor();
+  await panel.getByText("Rows: 1 changed, 0 only in A, 0 only in B").waitFor();
+  await load("A", "id,price\n1,3\n");
+  await load("B", "id,cost\n1,9\n");
+  await panel.getByText('The files differ in their columns. Not compared: "price" (only in A), "cost" (only in B).').waitFor();
   assert.equal(await panel.getByRole("img", { name: "The tree of hashes" }).count(), 0);
   await load("B", "PK\x03\x04");
   await panel.getByText(/B\.csv: .* save it as CSV/).waitFor();

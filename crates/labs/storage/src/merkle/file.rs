@@ -16,6 +16,9 @@ const COLUMNS_MAX: usize = 1_000;
 /// A sample has the first rows, and about so many from anywhere. Among these, common duplicates show.
 const SAMPLE: (u64, u64) = (1_000, 8_000);
 
+/// So many rows show whether a column holds numbers.
+const ROWS_BELOW: usize = 20;
+
 /// Its names show which row is the header, and which column is the key.
 const ID: Column = Column::optional("ids", "id key");
 const WANTED: Wanted = Wanted { kind: Kind::Named, columns: &[ID] };
@@ -52,6 +55,38 @@ pub fn table<'a>(text: &'a Text<'a>, choice: &Choice) -> Table<'a> {
     Table::of(text, &WANTED, &Choice { has_header, columns, ..*choice })
 }
 
+/// The tables in two texts. Where the user has chosen no header, first rows that look like data are data.
+pub fn both<'a>(texts: &'a [Text<'a>; 2], choices: &[Choice; 2]) -> [Table<'a>; 2] {
+    let tables = [0, 1].map(|side| table(&texts[side], &choices[side]));
+    if choices.iter().any(|it| it.has_header == Some(true)) || !begin_with_data(&tables) {
+        return tables;
+    }
+    [0, 1].map(|side| {
+        table(&texts[side], &Choice { has_header: Some(false), ..choices[side].clone() })
+    })
+}
+
+/// Whether both first rows have numbers, and no word above a column of numbers. A header such as `country,2020,2021`
+/// has that form too, but it begins with a word, and is the same in both files or has another width.
+fn begin_with_data(tables: &[Table; 2]) -> bool {
+    let is_number = |cell: &str| number::canonical(cell, false).is_some();
+    let first = |table: &Table| {
+        let first = table.header().cloned().or_else(|| table.rows().next())?;
+        let below = Vec::from_iter(table.rows().take(ROWS_BELOW));
+        let is_name = |(at, name): (usize, &String)| {
+            let is_above_numbers = below.iter().all(|row| is_number(&cell(row, at)));
+            name.contains(char::is_alphabetic)
+                && !is_number(name)
+                && !below.is_empty()
+                && is_above_numbers
+        };
+        let has_name = first.cells.iter().enumerate().any(is_name);
+        (first.cells.iter().any(|it| is_number(it)) && !has_name).then_some(first.cells)
+    };
+    let [Some(a), Some(b)] = tables.each_ref().map(first) else { return false };
+    a.len() == b.len() && (a != b || is_number(&a[0]))
+}
+
 impl<'a> File<'a> {
     pub fn open(name: &'a str, table: Table<'a>, is_numeric: bool) -> Result<File<'a>, String> {
         table.check().map_err(|why| format!("{name}: {why}."))?;
@@ -71,6 +106,10 @@ impl<'a> File<'a> {
             file.columns.push((name.chars().take(60).collect(), (id, before)));
         }
         Ok(file)
+    }
+
+    pub fn has_header(&self) -> bool {
+        self.table.header().is_some()
     }
 
     /// The shared column `id` or `key`.

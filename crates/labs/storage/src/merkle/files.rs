@@ -145,6 +145,10 @@ pub(super) fn compare_tables(
         let hint = "Columns are matched by the names in the first row. If that row is data, choose “First row: data” for both files.";
         report.notes.push(hint.into());
     }
+    if !a.has_header() && !b.has_header() {
+        let hint = "The first rows are compared as data, and columns are matched by their place. If these rows name the columns, choose “First row: header” for both files.";
+        report.notes.push(hint.into());
+    }
     let pairs = descend(&rows, &mut report);
     if 2 * (report.counts[0] + report.counts[1].min(report.counts[2])) as usize > rows[0].len() {
         let hint = "Most rows differ. Check the key, and how both files write numbers and dates.";

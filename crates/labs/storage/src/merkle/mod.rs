@@ -3,10 +3,11 @@
 //! Replica B has missed writes of replica A. Each builds a [`tree::Tree`], and B asks only for the hashes below
 //! nodes that differ. [`files`] compares two CSV files with the same trees.
 //!
-//! Read the algorithm first: `tree.rs` and `model.rs`. The teaching builds on it: `card.rs`, `play.rs`, `story.rs`,
-//! `questions.rs`, `lesson.md`, `view/` and `real/`.
+//! Read the algorithm first: `tree.rs`, `model.rs` and `by_hand.rs`. The teaching builds on it: `card.rs`,
+//! `play.rs`, `story.rs`, `questions.rs`, `lesson.md`, `view/` and `real/`.
 
 // The algorithm.
+mod by_hand;
 mod file;
 mod files;
 mod key;

@@ -1,9 +1,11 @@
 //! Two replicas, the repair between them, and its laws.
 
+use super::by_hand::{self, Comparison};
 use super::tree::{Descent, Shape, Tree, chain};
 use kernel::Range::{Choice, Linear, Log, Switch};
 use kernel::Tone::{Lost, Ok as Good, Plain, Wait};
 use kernel::{About, Aim, Allowance, Budget, Cx, Figure, Law, Model, Search, Sense, Span, rng};
+use lab_kit::play::ByHand;
 use std::{ops::Range, rc::Rc};
 
 kernel::choices! {
@@ -60,6 +62,7 @@ kernel::worded! {
     pub enum Action: Aim {
         Write { key: u32 } = Aim::at(0).for_one(WRITES).or_by_chance(), "Write key {key} at A only";
         Flip { key: u32 } = Aim::at(1).for_one(FLIPS).or_by_chance(), "Flip a bit of key {key} at B";
+        Compare = Aim { place: None, price: None, is_random_fault: false }, "Compare the replicas";
     }
 }
 
@@ -114,6 +117,7 @@ pub struct State {
     pub wanted: Vec<u32>,
     /// A key has changed since then, so another repair follows.
     pub is_dirty: bool,
+    pub(super) by_hand: ByHand<Comparison>,
 }
 
 impl State {
@@ -139,13 +143,10 @@ impl State {
 
 impl Merkle {
     pub(super) fn new(params: &[i64]) -> Merkle {
-        Merkle::with_keys(params, None)
-    }
-
-    /// The same with a number of keys in place of the parameter’s.
-    pub(super) fn with_keys(params: &[i64], keys: Option<u32>) -> Merkle {
         let mut params = Params::read(params);
-        params.keys = keys.unwrap_or(params.keys);
+        if params.by_hand {
+            params.keys = by_hand::KEYS;
+        }
         params.missed = params.missed.min(params.keys);
         let depth = params.depth.min(params.keys.next_power_of_two().ilog2());
         Merkle { shape: Shape { depth, stride: params.children + 1 }, params, seed: 0 }
@@ -195,6 +196,38 @@ impl Merkle {
         });
         let add = if mistake == Mistake::Xor { |a, b| a ^ b } else { chain };
         Tree::new(self.shape, add, entries.collect())
+    }
+
+    /// A step of a repair, which books the next one.
+    pub(super) fn repair(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Self>) {
+        let next = match event {
+            Event::Miss => {
+                self.miss(state);
+                cx.tell(Fact::Missed { count: self.params.missed });
+                Event::Build
+            }
+            Event::Build => {
+                state.trees = Some(Rc::new(self.trees(state)));
+                state.wanted = state.differing().collect();
+                (state.descent, state.sent, state.is_dirty) = (Descent::default(), 0, false);
+                cx.tell(Fact::Built);
+                Event::Ask
+            }
+            Event::Ask => Event::Hashes,
+            Event::Hashes => self.compare(state, cx),
+            Event::Keys => {
+                cx.tell(self.copy(state));
+                Event::End
+            }
+            Event::End => {
+                cx.tell(Fact::Ended { hashes: state.descent.compared });
+                state.is_idle = !state.is_dirty;
+                Event::Build
+            }
+        };
+        if !state.is_idle {
+            cx.after(HOP, next);
+        }
     }
 
     fn compare(&self, state: &mut State, cx: &mut Cx<'_, Self>) -> Event {
@@ -275,37 +308,16 @@ impl Model for Merkle {
     }
 
     fn start(&self) -> (State, Vec<(Span, Event)>) {
-        (State::default(), vec![(HOP, Event::Miss)])
+        match self.params.by_hand {
+            true => (State::first_by_hand(), Vec::new()),
+            false => (State::default(), vec![(HOP, Event::Miss)]),
+        }
     }
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Self>) {
-        let next = match event {
-            Event::Miss => {
-                self.miss(state);
-                cx.tell(Fact::Missed { count: self.params.missed });
-                Event::Build
-            }
-            Event::Build => {
-                state.trees = Some(Rc::new(self.trees(state)));
-                state.wanted = state.differing().collect();
-                (state.descent, state.sent, state.is_dirty) = (Descent::default(), 0, false);
-                cx.tell(Fact::Built);
-                Event::Ask
-            }
-            Event::Ask => Event::Hashes,
-            Event::Hashes => self.compare(state, cx),
-            Event::Keys => {
-                cx.tell(self.copy(state));
-                Event::End
-            }
-            Event::End => {
-                cx.tell(Fact::Ended { hashes: state.descent.compared });
-                state.is_idle = !state.is_dirty;
-                Event::Build
-            }
-        };
-        if !state.is_idle {
-            cx.after(HOP, next);
+        match self.params.by_hand {
+            true => self.repair_by_hand(state, event, cx),
+            false => self.repair(state, event, cx),
         }
     }
 
@@ -319,6 +331,7 @@ impl Model for Merkle {
                 state.entry(key).is_flipped ^= true;
                 cx.tell(Fact::Flipped { key });
             }
+            Action::Compare => return self.repair_by_hand(state, Event::Build, cx),
         }
         state.is_dirty = true;
         if std::mem::take(&mut state.is_idle) {
@@ -327,20 +340,26 @@ impl Model for Merkle {
     }
 
     /// Every key of a tiny store, or else two. A link may name any key.
-    fn actions(&self, _: &State, out: &mut Vec<Action>) {
+    fn actions(&self, state: &State, out: &mut Vec<Action>) {
+        out.extend(state.can_compare().then_some(Action::Compare));
         let keys = self.params.keys;
         let keys = (0..keys).step_by(if keys <= 8 { 1 } else { keys as usize - 1 });
         out.extend(keys.clone().map(|key| Action::Write { key }));
         out.extend(keys.map(|key| Action::Flip { key }));
     }
 
-    fn accepts(&self, _: &State, (Action::Write { key } | Action::Flip { key }): &Action) -> bool {
-        *key < self.params.keys
+    fn accepts(&self, state: &State, action: &Action) -> bool {
+        match action {
+            Action::Write { key } | Action::Flip { key } => *key < self.params.keys,
+            Action::Compare => state.can_compare(),
+        }
     }
 
     fn read_action(&self, _: &State, text: &str) -> Option<Action> {
-        let key = text.split_once(' ')?.1.parse().ok()?;
-        [Action::Write { key }, Action::Flip { key }].into_iter().find(|it| it.text() == text)
+        let key = text.split_once(' ').map_or(Ok(0), |(_, key)| key.parse()).ok()?;
+        [Action::Write { key }, Action::Flip { key }, Action::Compare]
+            .into_iter()
+            .find(|it| it.text() == text)
     }
 
     fn figures(&self, state: &State) -> Vec<Figure> {

@@ -1,15 +1,11 @@
 //! The three steps of *Play*: change a key and compare, flip a bit, and ask whether a repair can overlook a key.
 
-use super::model::{Action, Entry, Event, Fact, Merkle, State};
-use kernel::{Aside, Cx, Machine, Model, Span, Tone};
+use super::by_hand::KEYS;
+use super::model::{Action, Fact, Merkle, State};
+use kernel::{Frame, Machine, Model, Tone};
 use lab_kit::measure::numbers::{counted, list, things};
-use lab_kit::play::{
-    AnyDriver, Extended, Extension, Field, Outcome, Play, Script, Typed, extended, facts,
-};
+use lab_kit::play::{Field, Outcome, Play, Script, Typed, facts, frame};
 
-/// The values of the keys. With so few, every hash can be read.
-const VALUES: [u32; 8] = [20, 35, 41, 57, 62, 76, 83, 94];
-const KEYS: u32 = VALUES.len() as u32;
 const COMPARE: &str = "compare";
 
 pub const PLAY: Play = Play {
@@ -17,8 +13,7 @@ pub const PLAY: Play = Play {
     script: Some("small"),
     param: "missed",
     by_hand_params: &["mistake", "depth", "children"],
-    driver: Some(AnyDriver::of::<Extended<ByHand>>()),
-    buttons: &["compare|write "],
+    buttons: &[COMPARE],
     fields: &[Field {
         label: "Your key",
         example: "5",
@@ -26,77 +21,24 @@ pub const PLAY: Play = Play {
         buttons: &[("Change this key at A", change)],
     }],
     outcome,
+    refusal,
     fault,
     question: "overlooked",
     tested: super::story::TESTED,
     ..Play::NONE
 };
 
-/// Two equal replicas, whose repair begins only when the user compares them.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct ByHand {
-    is_repairing: bool,
-    /// The keys that differed when A last sent keys, as they were then.
-    overwritten: Aside<Vec<Entry>>,
-}
-
-impl Extension for ByHand {
-    type Lab = Merkle;
-    /// The comparison.
-    type Action = ();
-
-    fn build(params: &[i64]) -> Result<Merkle, String> {
-        Ok(Merkle::with_keys(params, Some(KEYS)))
-    }
-
-    fn start(_: &Merkle) -> (State, Vec<(Span, Event)>) {
-        (State::holding(&VALUES), Vec::new())
-    }
-
-    fn actions(&self, _: &Merkle, _: &State, out: &mut Vec<()>) {
-        out.extend((!self.is_repairing).then_some(()));
-    }
-
-    fn accepts(&self, _: &Merkle, _: &State, (): &()) -> bool {
-        !self.is_repairing
-    }
-
-    fn on_action(&mut self, model: &Merkle, state: &mut State, (): (), cx: &mut Cx<'_, Merkle>) {
-        self.is_repairing = true;
-        model.on_event(state, Event::Build, cx);
-    }
-
-    fn on_event(
-        &mut self,
-        model: &Merkle,
-        state: &mut State,
-        event: Event,
-        cx: &mut Cx<'_, Merkle>,
-    ) {
-        if event == Event::Keys {
-            self.overwritten.0 = state.entries.iter().copied().filter(Entry::differs).collect();
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let Frame { model, state, .. } = frame::<Merkle>(machine)?;
+    Some(match model.read_action(state, action).filter(|it| !model.accepts(state, it))? {
+        Action::Compare if model.params.by_hand => {
+            "The replicas are being compared already. Wait for the result.".to_owned()
         }
-        model.on_event(state, event, cx);
-        // A write to idle replicas would begin the next repair.
-        self.is_repairing = !std::mem::take(&mut state.is_idle);
-    }
-
-    fn name((): &()) -> String {
-        "Compare the replicas".to_owned()
-    }
-
-    fn write((): &()) -> String {
-        COMPARE.to_owned()
-    }
-
-    fn read(text: &str) -> Option<()> {
-        (text == COMPARE).then_some(())
-    }
-
-    #[cfg(feature = "view")]
-    fn stage(&self, frame: &kernel::Frame<'_, Merkle>, scene: &lab_kit::view::Scene) -> yew::Html {
-        super::view::picture(frame, scene, &self.overwritten.0)
-    }
+        Action::Compare => {
+            "In this run, the replicas compare by themselves after each change.".to_owned()
+        }
+        _ => format!("These replicas have only the keys 0 to {}.", model.params.keys - 1),
+    })
 }
 
 fn change(key: &str) -> Result<String, String> {
@@ -118,7 +60,7 @@ fn fault(script: &mut Script) -> Option<String> {
         return script.inject(plain_fault);
     }
     script.settle()?;
-    let (frame, _) = extended::<ByHand>(script.machine())?;
+    let frame = script.frame::<Merkle>().filter(|it| it.model.params.by_hand)?;
     let latest = facts(&frame).find_map(change_of).map_or(0, |(key, _)| key);
     // A key in the other half has a path of its own.
     let mut keys = (0..KEYS).map(|nth| (latest + KEYS / 2 + 1 + nth) % KEYS);
@@ -140,7 +82,7 @@ fn named(keys: &[u32]) -> String {
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
-    let (frame, added) = extended::<ByHand>(machine)?;
+    let frame = frame::<Merkle>(machine).filter(|it| it.model.params.by_hand)?;
     let (model, state) = (frame.model, frame.state);
     // The changes since the repair before the latest step.
     let mut since =
@@ -149,7 +91,7 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         .find(|it| matches!(it, Fact::Ended { .. }) || change_of(it).is_some())
         .and_then(change_of);
     let outcome = match change {
-        _ if added.is_repairing => {
+        _ if !state.can_compare() => {
             Outcome::pending("B compares its hashes with A’s, from the root down.")
         }
         Some(change) if state.is_dirty => changed(model, state, change),
@@ -167,6 +109,9 @@ fn changed(model: &Merkle, state: &State, (key, is_flip): (u32, bool)) -> Outcom
     let result = match (a == b, is_flip) {
         (false, false) => "Every hash of A above that key changed, up to the root.",
         (false, true) => "The two roots differ.",
+        (true, _) if state.differing().next().is_none() => {
+            "That undid the earlier change, so the roots are equal."
+        }
         (true, _) => "The two roots are equal all the same.",
     };
     Outcome::new(Tone::Wait, &format!("{what} {result} Now compare the replicas."))
@@ -208,7 +153,15 @@ fn repaired(model: &Merkle, state: &State, change: Option<(u32, bool)>) -> Outco
             )
         }
     };
-    Outcome::new(Tone::Ok, &text)
+    match state.sent.saturating_sub(state.wanted.len() as u32) {
+        0 => Outcome::new(Tone::Ok, &text),
+        spare => Outcome::new(
+            Tone::Wait,
+            &format!(
+                "{text} B had {spare} of the sent keys already, but a leaf is sent with all its keys."
+            ),
+        ),
+    }
 }
 
 #[cfg(test)]
@@ -238,8 +191,8 @@ mod tests {
     fn the_picture_of_a_repair_has_the_old_value_and_its_cause() {
         let words = |actions: &[&str]| {
             let (run, _) = lab_kit::presses::pressed(entry::<Merkle>(), "by-hand", actions);
-            let (frame, added) = extended::<ByHand>(run.machine()).unwrap();
-            crate::merkle::view::Repair::of(frame.model, frame.state, &added.overwritten.0)
+            let frame = frame::<Merkle>(run.machine()).unwrap();
+            crate::merkle::view::Repair::of(frame.model, frame.state, frame.state.overwritten())
                 .map(|repair| repair.damage())
         };
         assert_eq!(words(&["write 5"]), None);
@@ -253,5 +206,16 @@ mod tests {
         assert!(after("by-hand", &["break"]).0.contains("found the damage"));
         let (text, violated) = after("by-hand&mistake=cached", &["break"]);
         assert!(text.starts_with("The repair overlooked key 5") && violated > 0, "{text}");
+    }
+
+    #[test]
+    fn a_change_that_undoes_another_says_so() {
+        assert!(after("by-hand", &["flip 5", "flip 5"]).0.contains("undid the earlier change"));
+    }
+
+    #[test]
+    fn a_large_leaf_names_the_keys_that_were_sent_in_vain() {
+        let (text, violated) = after("by-hand&depth=2", &["write 5", COMPARE]);
+        assert!(text.contains("B had 1 of the sent keys already") && violated == 1, "{text}");
     }
 }

@@ -47,8 +47,8 @@ async fn run(order: Array) -> Result<Reply, String> {
     let a = file::text(&names[0], decode(&names[0], &a, BYTES_MAX))?;
     let b = read(&files[1]).await?;
     let texts = [a, file::text(&names[1], decode(&names[1], &b, BYTES_MAX))?];
-    let tables =
-        [0, 1].map(|side| (&*names[side], file::table(&texts[side], &chosen[side].choice())));
+    let [a, b] = file::both(&texts, &chosen.each_ref().map(Chosen::choice));
+    let tables = [(&*names[0], a), (&*names[1], b)];
     let shown = tables.each_ref().map(|(_, table)| {
         // The key has controls of its own.
         let preview = tables::Preview { taken: Vec::new(), ..table.preview() };

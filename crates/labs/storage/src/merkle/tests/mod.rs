@@ -57,6 +57,28 @@ fn files_are_called_equal_only_if_every_column_was_compared() {
 }
 
 #[test]
+fn a_first_row_of_numbers_is_data_unless_the_user_calls_it_a_header() {
+    let report = |texts: [&str; 2], has_header| {
+        let (texts, choice) =
+            (texts.map(tables::Text::from), tables::Choice { has_header, ..Default::default() });
+        let tables = file::both(&texts, &[choice.clone(), choice]).map(|table| ("", table));
+        compare_tables(tables, &Options::default()).unwrap()
+    };
+    let fruit = ["1,apple,3\n2,pear,4\n3,fig,5", "1,apple,9\n2,pear,4\n3,fig,6"];
+    assert!(report(fruit, None).headline().starts_with("Rows: 2 changed"));
+    assert!(report(fruit, None).notes.iter().any(|it| it.contains("“First row: header”")));
+    assert!(report(fruit, Some(true)).headline().starts_with("The files differ in their columns."));
+    assert_eq!(report(["fig,2.5\npear,4", "fig,2.7\npear,4"], None).counts, [1, 0, 0]);
+    for (texts, first) in [
+        (["land,2020\nPeru,4", "land,2020\nPeru,5"], "land"),
+        (["land,2020\nPeru,4", "land,2020,2021\nPeru,4,5"], "land"),
+        (["id,2020\n1,4", "2020,id\n4,1"], "id"),
+    ] {
+        assert_eq!(report(texts, None).columns, [first, "2020"]);
+    }
+}
+
+#[test]
 fn duplicate_keys_and_swapped_cells_are_found() {
     let report =
         against("id,x,y\n1,a,b\n1,c,d\n2,e,f\n2,e,f", b"id,x,y\n1,d,c\n1,a,b\n2,e,f\n3").unwrap();

@@ -8,7 +8,7 @@ mod zoomed;
 
 pub(super) use repair::Repair;
 
-use super::model::{Entry, Merkle, State};
+use super::model::{Merkle, State};
 use kernel::Frame;
 use lab_kit::measure::numbers::{count, things};
 use lab_kit::view::{Scene, View};
@@ -31,16 +31,16 @@ impl View for Merkle {
     }
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        picture(frame, scene, &[])
+        picture(frame, scene)
     }
 }
 
-/// With the entries that the latest repair has overwritten, a small tree shows what that repair has changed.
-pub(super) fn picture(frame: &Frame<'_, Merkle>, scene: &Scene, overwritten: &[Entry]) -> Html {
+/// In a run by hand, it also shows what the latest repair has changed.
+fn picture(frame: &Frame<'_, Merkle>, scene: &Scene) -> Html {
     let (lab, canvas) = (frame.model, Canvas::of(scene.width));
     let renewed = renewed(lab, frame.state);
     let state = renewed.as_ref().unwrap_or(frame.state);
-    let repair = Repair::of(lab, state, overwritten);
+    let repair = Repair::of(lab, state, state.overwritten());
     let latest = lab_kit::play::facts(frame).find_map(super::play::change_of);
     let has_flip = latest.is_some_and(|(key, is_flip)| is_flip && state.wanted.contains(&key));
     let drawn = match lab.params.keys {
