@@ -1,6 +1,7 @@
 //! User actions on a cluster, and their text form in a link.
 
 use super::protocol::{Node, Protocol};
+use super::remedy::Remedy;
 
 /// A user action.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -25,6 +26,8 @@ pub enum Action<P: Protocol> {
     Rejoin(Node),
     /// The user sends a request to a node.
     Command(Node, P::Command),
+    /// The user ends a wait.
+    Remedy(Remedy),
 }
 
 /// Which directions of a link.
@@ -65,6 +68,9 @@ pub(super) fn write<P: Protocol>(protocol: &P, action: &Action<P>) -> String {
         Action::Isolate(node) => format!("isolate {node}"),
         Action::Rejoin(node) => format!("rejoin {node}"),
         Action::Command(node, command) => protocol.write_work_order(*node, command),
+        Action::Remedy(Remedy::Recover(node)) => format!("recover {node}"),
+        Action::Remedy(Remedy::Retry) => "retry".to_owned(),
+        Action::Remedy(Remedy::Restock) => "restock".to_owned(),
     }
 }
 
@@ -77,11 +83,16 @@ pub(super) fn read<P: Protocol>(protocol: &P, text: &str) -> Option<Action<P>> {
 }
 
 fn read_fault<P: Protocol>(nodes: u8, text: &str) -> Option<Action<P>> {
-    let (verb, rest) = text.split_once(' ')?;
+    let (verb, rest) = match text {
+        "retry" => return Some(Action::Remedy(Remedy::Retry)),
+        "restock" => return Some(Action::Remedy(Remedy::Restock)),
+        _ => text.split_once(' ')?,
+    };
     let node = |text: &str| text.parse().ok().filter(|node: &Node| *node < nodes);
     let node_action: Option<fn(Node) -> Action<P>> = match verb {
         "crash" => Some(Action::Crash),
         "restart" => Some(Action::Restart),
+        "recover" => Some(|node| Action::Remedy(Remedy::Recover(node))),
         "pause" => Some(Action::Pause),
         "resume" => Some(Action::Resume),
         "isolate" => Some(Action::Isolate),
@@ -117,7 +128,7 @@ pub(super) fn name<P: Protocol>(protocol: &P, action: &Action<P>) -> String {
     };
     match action {
         Action::Crash(node) => of("Crash", node),
-        Action::Restart(node) => of("Restart", node),
+        Action::Restart(node) | Action::Remedy(Remedy::Recover(node)) => of("Restart", node),
         Action::Pause(node) => of("Pause", node),
         Action::Resume(node) => of("Resume", node),
         Action::Cut(a, b, direction) => link("Partition", a, b, direction),
@@ -126,5 +137,7 @@ pub(super) fn name<P: Protocol>(protocol: &P, action: &Action<P>) -> String {
         Action::Isolate(node) => of("Isolate", node),
         Action::Rejoin(node) => of("Rejoin", node),
         Action::Command(node, command) => protocol.name_work_order(*node, command),
+        Action::Remedy(Remedy::Retry) => "Ask again".to_owned(),
+        Action::Remedy(Remedy::Restock) => "Restock the shop".to_owned(),
     }
 }

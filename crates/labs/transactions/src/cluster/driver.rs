@@ -162,6 +162,7 @@ impl<P: Protocol> Cluster<P> {
             Action::Command(node, command) => {
                 self.handle_input(state, node, Input::Command(command), port)
             }
+            Action::Remedy(remedy) => self.remedy(state, remedy, port),
         }
     }
 

@@ -38,6 +38,8 @@ pub enum Fact<P: Protocol> {
     Clogged(Node, Node),
     /// The link delivers messages again.
     Healed(Node, Node),
+    /// What requests have used up is about to be available again.
+    Restocked,
     /// A period has ended at a server: its kind, its number and its duration.
     Lasted(Node, Period, u16, Span),
     /// A server reports a fact of its protocol.

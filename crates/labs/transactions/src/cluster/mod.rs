@@ -23,6 +23,7 @@ pub(crate) mod params;
 mod port;
 pub(crate) mod protocol;
 pub mod real;
+mod remedy;
 mod state;
 #[cfg(test)]
 mod tests;
@@ -41,4 +42,5 @@ pub use port::Port;
 pub use protocol::{
     Effect, Envelope, Input, NODES, Node, Outbox, Period, Protocol, RandomDraw, ServerContext,
 };
+pub use remedy::Remedy;
 pub use state::{OpenPeriod, PendingWrite, Power, Server, State, Tally};

@@ -5,6 +5,7 @@ use super::driver::{COMMANDS, CRASHES, CUTS, Cluster, Event, RESTARTS, lane};
 use super::fact::Fact;
 use super::inspect;
 use super::protocol::{Envelope, Node, Protocol};
+use super::remedy::Remedy;
 use super::state::{Power, State};
 use super::words;
 use kernel::{
@@ -67,6 +68,10 @@ impl<P: Protocol> Model for Cluster<P> {
         }
     }
 
+    fn by_hand(&self, state: &State<P>, out: &mut Vec<Action<P>>) {
+        self.remedies(state, out);
+    }
+
     fn accepts(&self, state: &State<P>, action: &Action<P>) -> bool {
         self.is_enabled(state, action)
     }
@@ -76,7 +81,9 @@ impl<P: Protocol> Model for Cluster<P> {
             Action::Crash(_) => Some(CRASHES),
             Action::Cut(..) | Action::Isolate(_) => Some(CUTS),
             Action::Command(..) => Some(COMMANDS),
-            Action::Restart(_) if restarts_cost::<P>() => Some(RESTARTS),
+            Action::Restart(_) | Action::Remedy(Remedy::Recover(_)) if restarts_cost::<P>() => {
+                Some(RESTARTS)
+            }
             _ => None,
         }
     }
@@ -179,7 +186,7 @@ impl<P: Protocol> Model for Cluster<P> {
 
 impl<P: Protocol> Cluster<P> {
     /// Whether the user can take this action now.
-    fn is_enabled(&self, state: &State<P>, action: &Action<P>) -> bool {
+    pub(super) fn is_enabled(&self, state: &State<P>, action: &Action<P>) -> bool {
         let nodes = self.protocol.nodes();
         let power = |node: &Node| {
             (*node < nodes && !self.protocol.is_client(*node)).then(|| state.server(*node).power)
@@ -219,6 +226,7 @@ impl<P: Protocol> Cluster<P> {
                     && state.server(*node).power == Power::Up
                     && self.protocol.admits(state.server(*node), *node, command)
             }
+            Action::Remedy(remedy) => self.allows(state, *remedy),
         }
     }
 }

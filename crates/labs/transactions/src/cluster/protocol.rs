@@ -10,7 +10,8 @@ use super::driver::Cluster;
 use super::fact::Fact;
 use super::history::History;
 use super::inspect::{Line, Resource, Waiting};
-use super::state::Server;
+use super::remedy::Remedy;
+use super::state::{Server, State};
 use kernel::{Allowance, Delay, Law, Metric, Said};
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -124,6 +125,19 @@ pub trait Protocol: Clone + Ord + Hash + Debug + 'static {
     fn read_work_order(&self, text: &str) -> Option<(Node, Self::Command)>;
     /// The label of a user request's button.
     fn name_work_order(&self, node: Node, command: &Self::Command) -> String;
+
+    /// The remedies that a user may need now.
+    fn remedies(&self, _state: &State<Self>) -> Vec<Remedy> {
+        Vec::new()
+    }
+    /// The timers on which clients resend the requests that have no answer.
+    fn retry_timers(&self, _state: &State<Self>) -> Vec<(Node, Self::Timer)> {
+        Vec::new()
+    }
+    /// The timers on which servers get back what requests have used up.
+    fn restock_timers(&self, _state: &State<Self>) -> Vec<(Node, Self::Timer)> {
+        Vec::new()
+    }
 
     /// A message in two or three words, as the picture labels it.
     fn name_message(&self, message: &Self::Message) -> String;

@@ -128,6 +128,9 @@ pub(super) fn say<P: Protocol>(protocol: &P, fact: &Fact<P>) -> Said {
         Fact::Healed(from, to) => {
             Said::mark(Tone::Ok, format!("{} → {} is healed", name(from), name(to)))
         }
+        Fact::Restocked => {
+            Said::mark(Tone::Ok, "The shop gets new dishes, and its riders come back")
+        }
         Fact::Lasted(node, period, number, span) => {
             let (_, what) = protocol.name_period(*period);
             Said::plain(format!("{} {what} for {span}, {} {number}", name(node), P::NUMBERED))

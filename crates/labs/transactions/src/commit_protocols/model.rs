@@ -145,6 +145,7 @@ fn alike<P: Racer, Q: Racer>(action: &Action<P>) -> Action<Q> {
         Action::Isolate(node) => Action::Isolate(node),
         Action::Rejoin(node) => Action::Rejoin(node),
         Action::Command(node, command) => Action::Command(node, command),
+        Action::Remedy(remedy) => Action::Remedy(remedy),
     }
 }
 
@@ -233,6 +234,18 @@ impl Model for CommitRace {
 
     fn actions(&self, state: &State, out: &mut Vec<Action<TwoPhase>>) {
         self.two.actions(&state.two.state, out);
+    }
+
+    fn by_hand(&self, state: &State, out: &mut Vec<Action<TwoPhase>>) {
+        let (mut own, mut three, mut saga) = (Vec::new(), Vec::new(), Vec::new());
+        self.two.by_hand(&state.two.state, &mut own);
+        self.three.by_hand(&state.three.state, &mut three);
+        self.saga.by_hand(&state.saga.state, &mut saga);
+        for action in own.into_iter().chain(three.iter().map(alike)).chain(saga.iter().map(alike)) {
+            if !out.contains(&action) {
+                out.push(action);
+            }
+        }
     }
 
     fn accepts(&self, state: &State, action: &Action<TwoPhase>) -> bool {

@@ -15,9 +15,11 @@ pub const PLAY: Play = Play {
     preset: "by-hand",
     script: Some("one-order"),
     param: "detector",
-    buttons: &["restart |order ramen", "order tacos"],
+    buttons: &["order ramen", "order tacos"],
     outcome,
+    refusal,
     fault,
+    repair: play::REPAIR,
     question: "half-done",
     checked_in: Some(LabLink {
         slug: "two-phase-commit",
@@ -61,7 +63,7 @@ fn shared_facts<'a>(
 
 /// The latest order, while it is open or a fact names it.
 pub(super) fn latest_order(frame: &Frame<'_, CommitRace>) -> Option<Order> {
-    let customers = two_phase_commit::customers(&frame.state.two.state)?;
+    let customers = play::customers(&frame.state.two.state)?;
     Some(play::latest(customers, shared_facts(frame))?.0)
 }
 
@@ -195,6 +197,11 @@ fn shop_statuses(frame: &Frame<'_, CommitRace>) -> [ShopStatus; 3] {
     [shop_status(&state.two, &events.0, &facts.0, true), three, saga]
 }
 
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let Frame { model, state, .. } = frame::<CommitRace>(machine)?;
+    play::why_not(&model.two.protocol, &state.two.state, action, play::way_on(model, state))
+}
+
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<CommitRace>(machine)?;
     let (state, all) = (&frame.state.two.state, shop_statuses(&frame));
@@ -202,12 +209,15 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let change = shared_facts(&frame)
         .take_while(|fact| served(fact).is_none())
         .find(|fact| play::is_fault_or_repair(fact));
-    if let Some(change) = change.filter(|_| is_over || all[0].number == 0) {
+    let is_news = |change: &&Fact<TwoPhase>| {
+        is_over || all[0].number == 0 || matches!(change, Fact::Restocked)
+    };
+    if let Some(change) = change.filter(is_news) {
         return Some(Outcome::of_change(&frame.model.two.say(change), "Order a dish."));
     }
     let (number, order) = (all[0].number, latest_order(&frame));
     let name = order.map_or_else(|| "order".to_owned(), named);
-    let outcome = if number == 0 {
+    let mut outcome = if number == 0 {
         return None;
     } else if !all.iter().all(|it| it.has_settled) {
         Outcome::pending(&["Your ", &name, " is under way in all three shops."].concat())
@@ -216,6 +226,15 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     } else {
         unlike(&name, &all, state.server(COORDINATOR).power == Power::Down)
     };
+    if outcome.is_final {
+        outcome.text.insert_str(0, &play::further_change(&frame.model.two, shared_facts(&frame)));
+    }
+    let lacks = |order| play::needs_restock(&frame.model.two.protocol, state, order);
+    let is_refused = all[0].fate == Fate::Answered(shop::Outcome::Abort);
+    let is_open = all.iter().any(|it| matches!(it.fate, Fate::Unanswered(_)));
+    if outcome.is_final && (is_open && state.is_calm() || is_refused && order.is_some_and(lacks)) {
+        outcome.text += &play::way_on(frame.model, frame.state).unwrap_or_default();
+    }
     Some(outcome.marking(format!("order {number}")))
 }
 
@@ -277,5 +296,22 @@ mod tests {
     #[test]
     fn without_a_rider_only_the_saga_compensates() {
         says(&["order ramen"; 4], "aborted your order of ramen. Only the saga had taken the dish");
+    }
+
+    #[test]
+    fn the_repair_answers_in_every_shop_though_customers_never_retry() {
+        let (scene, words) =
+            ("by-hand&patience=0", "Three-phase commit aborted it. The saga committed it.");
+        crate::shop::play::assert_says::<super::CommitRace>(scene, &["break", "repair"], words);
+    }
+
+    #[test]
+    fn restocked_shops_serve_300_orders() {
+        says(&["order ramen"; 4], "Press “Restock the shop”.");
+        crate::shop::play::assert_serves::<super::CommitRace>(
+            "by-hand",
+            300,
+            "All three shops committed",
+        );
     }
 }

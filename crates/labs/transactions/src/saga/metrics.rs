@@ -40,6 +40,8 @@ pub(super) const METRICS: &[Metric<Cluster<Sagas>>] = &{
 };
 
 impl OrderProtocol for Sagas {
+    crate::shop::common_state!();
+
     fn served(news: &ProtocolFact) -> Option<CustomerFact> {
         match news {
             ProtocolFact::Customers(served) => Some(*served),

@@ -3,11 +3,11 @@
 use super::Saga;
 use super::journal::Mark;
 use super::properties::{is_half_done, numbers, store};
-use super::protocol::{Memory, Message, ProtocolFact};
+use super::protocol::{Message, ProtocolFact};
 use super::rules::Sagas;
 use crate::cluster::{Action, Envelope, Event, Fact, Node, Power, State};
-use crate::shop::play::{self, Answer, named, news, order_until};
-use crate::shop::{self, COORDINATOR, Customers, Number, Order, Service};
+use crate::shop::play::{self, Answer, customers, named, news, order_until};
+use crate::shop::{self, COORDINATOR, Number, Order, Service};
 use kernel::{Frame, Machine, Tone, UserAction};
 use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
@@ -15,9 +15,11 @@ pub const PLAY: Play = Play {
     preset: "by-hand",
     script: Some("orchestrated"),
     param: "style",
-    buttons: &["restart |order ramen", "order tacos"],
+    buttons: &["order ramen", "order tacos"],
     outcome,
+    refusal: play::refusal::<Sagas>,
     fault,
+    repair: play::REPAIR,
     question: "ends",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -68,13 +70,6 @@ fn plain_fault(lab: &Saga, state: &State<Sagas>) -> Option<Action<Sagas>> {
     nodes.into_iter().find(is_up).map(Action::Crash)
 }
 
-fn customers(state: &State<Sagas>) -> Option<&Customers> {
-    match &state.servers.last()?.memory {
-        Some(Memory::Customers(customers)) => Some(customers),
-        _ => None,
-    }
-}
-
 /// The second step of the latest order.
 fn rider(state: &State<Sagas>) -> Option<Mark> {
     store(state, DELIVERY).mark(customers(state)?.placed)
@@ -82,7 +77,7 @@ fn rider(state: &State<Sagas>) -> Option<Mark> {
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<Saga>(machine)?;
-    play::outcome(&frame, customers(frame.state)?, |order, answer| tell(&frame, order, answer))
+    play::outcome(&frame, |order, answer| tell(&frame, order, answer))
 }
 
 fn tell(frame: &Frame<'_, Saga>, order: Order, answer: Answer) -> Outcome {
@@ -147,7 +142,8 @@ fn reason(frame: &Frame<'_, Saga>, number: Number) -> String {
         }
         _ => None,
     });
-    why.unwrap_or_else(|| "a request or a step has failed".to_owned())
+    why.or_else(|| play::never_received(frame))
+        .unwrap_or_else(|| "a request or a step has failed".to_owned())
 }
 
 /// What became of the dish of a cancelled order.
@@ -188,5 +184,27 @@ mod tests {
         let presses = ["crash 2", "order ramen", "wait", "restart 2"];
         says("by-hand", &presses[..2], "the rider is not. The DeliveryService is down.");
         says("by-hand", &presses, "Your order of ramen is confirmed.");
+    }
+
+    #[test]
+    fn an_order_to_a_crashed_coordinator_is_refused_after_the_repair() {
+        let presses = ["crash 0", "order tacos", "repair", "order tacos"];
+        says(
+            "by-hand",
+            &presses[..3],
+            "tacos is refused: the coordinator was down, and never received it",
+        );
+        says("by-hand", &presses, "tacos is confirmed");
+    }
+
+    #[test]
+    fn a_saga_that_never_ends_leads_to_a_new_start() {
+        says("by-hand&mistake=one-try", &["break", "break", "repair"], "Press “Start again”.");
+    }
+
+    #[test]
+    fn a_restocked_shop_serves_300_orders() {
+        says("by-hand", &["break"], "put the dish back. Press “Restock the shop”.");
+        crate::shop::play::assert_serves::<super::Saga>("by-hand", 300, "is confirmed");
     }
 }

@@ -37,6 +37,20 @@ macro_rules! common_rules {
             command.name()
         }
 
+        fn remedies(&self, state: &$crate::cluster::State<Self>) -> Vec<$crate::cluster::Remedy> {
+            $crate::shop::remedies::needed(self, state)
+        }
+
+        fn retry_timers(&self, state: &$crate::cluster::State<Self>) -> Vec<(Node, Timer)> {
+            let retry = |number| (self.shop.customers(), PendingOrder::Impatience(number).into());
+            $crate::shop::remedies::unanswered(self, state).map(retry).collect()
+        }
+
+        fn restock_timers(&self, state: &$crate::cluster::State<Self>) -> Vec<(Node, Timer)> {
+            let returns = $crate::shop::remedies::returns(self, state).into_iter();
+            returns.map(|(node, number)| (node, Timer::Back(number))).collect()
+        }
+
         fn name_message(&self, message: &Message) -> String {
             words::name_message(message)
         }
@@ -51,4 +65,28 @@ macro_rules! common_rules {
     };
 }
 
-pub(crate) use common_rules;
+/// Finds the shop, its customers and its stock. Use it in an `impl OrderProtocol` beside the lab's modules `protocol`
+/// and `journal`.
+macro_rules! common_state {
+    () => {
+        fn shop(&self) -> &$crate::shop::Shop {
+            &self.shop
+        }
+
+        fn customers(memory: &Self::Memory) -> Option<&$crate::shop::Customers> {
+            match memory {
+                super::protocol::Memory::Customers(customers) => Some(customers),
+                _ => None,
+            }
+        }
+
+        fn table(disk: &Self::Disk) -> Option<&$crate::shop::Table> {
+            match disk {
+                super::journal::Disk::Service(store) => Some(&store.table),
+                _ => None,
+            }
+        }
+    };
+}
+
+pub(crate) use {common_rules, common_state};

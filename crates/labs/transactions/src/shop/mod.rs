@@ -14,13 +14,14 @@ mod order_protocol;
 pub(crate) mod outcomes;
 pub(crate) mod params;
 pub(crate) mod play;
+pub(crate) mod remedies;
 mod resources;
 mod stock;
 #[cfg(feature = "view")]
 pub(crate) mod view;
 
 pub(crate) use blocked::blocked;
-pub(crate) use common_rules::common_rules;
+pub(crate) use common_rules::{common_rules, common_state};
 pub use customers::{CustomerFact, Customers, OrderRequest, PendingOrder};
 pub use menu::PlaceOrder;
 pub use order_protocol::{OrderProtocol, served};

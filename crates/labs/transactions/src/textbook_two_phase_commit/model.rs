@@ -33,6 +33,17 @@ kernel::choices! {
 /// `rmState`, `tmState`, `tmPrepared` and `msgs`.
 pub type State = Flat;
 
+/// What a user does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Move {
+    /// Takes this disjunct.
+    Step(Action),
+    /// Delivers the next message that changes something.
+    Deliver,
+    /// Lets the transaction manager commit, or abort if a manager will never vote.
+    Decide,
+}
+
 /// What happens by itself: the seed draws the next step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Drawn;
@@ -66,6 +77,24 @@ impl TextbookTwoPhaseCommit {
         ends.into_iter().find(|end| self.spec.all_are(state, *end))
     }
 
+    /// The disjunct that a move takes, if it is possible.
+    pub(super) fn disjunct(&self, state: &State, wanted: Move) -> Option<Action> {
+        let is_lost = self.spec.first(state, RmState::Aborted).is_some();
+        self.enabled(state)
+            .into_iter()
+            .filter(|action| match (wanted, *action) {
+                (Move::Step(step), action) => step == action,
+                (Move::Deliver, Action::TmRcvPrepared(rm)) => !state.tm_prepared(rm),
+                (Move::Deliver, Action::RmRcvCommitMsg(rm) | Action::RmRcvAbortMsg(rm)) => {
+                    matches!(state.rm(rm), RmState::Working | RmState::Prepared)
+                }
+                (Move::Decide, Action::TmCommit) => true,
+                (Move::Decide, Action::TmAbort) => is_lost,
+                _ => false,
+            })
+            .min_by_key(|action| *action == Action::TmAbort)
+    }
+
     fn take(&self, state: &mut State, action: Action) -> Fact {
         let before = *state;
         self.spec.take(state, action);
@@ -79,7 +108,7 @@ impl TextbookTwoPhaseCommit {
 impl Model for TextbookTwoPhaseCommit {
     type State = State;
     type Event = Drawn;
-    type Action = Action;
+    type Action = Move;
     type Fact = Fact;
 
     const VERSION: u32 = 2;
@@ -118,18 +147,32 @@ impl Model for TextbookTwoPhaseCommit {
         cx.after(PACE, Drawn);
     }
 
-    fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
-        cx.tell(self.take(state, action));
-    }
-
-    fn actions(&self, state: &State, out: &mut Vec<Action>) {
-        if self.steps == Steps::Hand {
-            self.spec.enabled(state, out);
+    fn on_action(&self, state: &mut State, wanted: Move, cx: &mut Cx<'_, Self>) {
+        let action = match wanted {
+            Move::Step(action) => Some(action),
+            _ => self.disjunct(state, wanted),
+        };
+        if let Some(action) = action {
+            cx.tell(self.take(state, action));
         }
     }
 
-    fn accepts(&self, state: &State, action: &Action) -> bool {
-        self.enabled(state).contains(action)
+    fn actions(&self, state: &State, out: &mut Vec<Move>) {
+        if self.steps == Steps::Hand {
+            out.extend(self.enabled(state).into_iter().map(Move::Step));
+        }
+    }
+
+    fn by_hand(&self, state: &State, out: &mut Vec<Move>) {
+        if self.steps == Steps::Hand {
+            out.extend(
+                [Move::Deliver, Move::Decide].into_iter().filter(|it| self.accepts(state, it)),
+            );
+        }
+    }
+
+    fn accepts(&self, state: &State, wanted: &Move) -> bool {
+        self.disjunct(state, *wanted).is_some()
     }
 
     fn class(&self, _: &Drawn) -> Class {
@@ -144,16 +187,25 @@ impl Model for TextbookTwoPhaseCommit {
         "the next random step".to_owned()
     }
 
-    fn name_action(&self, action: &Action) -> String {
-        words::name(*action)
+    fn name_action(&self, wanted: &Move) -> String {
+        match *wanted {
+            Move::Step(action) => words::name(action),
+            Move::Deliver => "deliver a message".to_owned(),
+            Move::Decide => "decide".to_owned(),
+        }
     }
 
-    fn write_action(&self, action: &Action) -> String {
-        words::write(*action)
+    fn write_action(&self, wanted: &Move) -> String {
+        match *wanted {
+            Move::Step(action) => words::write(action),
+            Move::Deliver => "deliver".to_owned(),
+            Move::Decide => "decide".to_owned(),
+        }
     }
 
-    fn read_action(&self, state: &State, text: &str) -> Option<Action> {
-        self.enabled(state).into_iter().find(|action| words::write(*action) == text)
+    fn read_action(&self, state: &State, text: &str) -> Option<Move> {
+        let steps = self.enabled(state).into_iter().map(Move::Step);
+        steps.chain([Move::Deliver, Move::Decide]).find(|it| self.write_action(it) == text)
     }
 
     fn figures(&self, state: &State) -> Vec<Figure> {

@@ -1,19 +1,18 @@
 //! The three steps of *Play*: take a step of the specification, let a manager abort, and ask whether two can disagree.
 
-use super::model::{
-    Fact, State, TextbookTwoPhaseCommit, TextbookTwoPhaseCommit as Lab, is_undecided,
-};
+use super::model::{Fact, Move, State, TextbookTwoPhaseCommit as Lab, is_undecided};
 use super::spec::{Action, Layout, Message, Rm, RmState, TmState};
 use super::words::{self, manager};
-use kernel::{Frame, Machine, Tone};
+use kernel::{Frame, Machine, Model, Tone};
 use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
     preset: "by-hand",
     script: Some("the-seed-draws"),
     param: "managers",
-    buttons: &["commit:1|abort:1|prepare:1|tm-commit|hear:1", "commit:2|abort:2|prepare:2|hear:2"],
+    buttons: &["prepare:", "deliver", "decide"],
     outcome,
+    refusal,
     fault,
     question: "disagree",
     tested: super::story::TESTED,
@@ -23,7 +22,7 @@ pub const PLAY: Play = Play {
 /// The last manager that has not voted aborts, or else the transaction manager does. All others still try to commit.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
-        return script.inject(plain_fault);
+        return script.inject(|lab, state| plain_fault(lab, state).map(Move::Step));
     }
     let frame = script.frame::<Lab>()?;
     let working = frame.model.spec.everybody().filter(|rm| frame.state.rm(*rm) == RmState::Working);
@@ -38,7 +37,7 @@ fn fault(script: &mut Script) -> Option<String> {
     Some(label)
 }
 
-fn plain_fault(lab: &TextbookTwoPhaseCommit, state: &State) -> Option<Action> {
+fn plain_fault(lab: &Lab, state: &State) -> Option<Action> {
     if is_undecided(state) {
         return Some(if lab.spec.is_guarded { Action::TmAbort } else { Action::TmCommit });
     }
@@ -72,7 +71,10 @@ fn towards_commit(frame: &Frame<'_, Lab>) -> Option<Action> {
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<Lab>(machine)?;
     let fact = facts(&frame).next()?;
-    let (tone, text) = ending(&frame, fact).unwrap_or_else(|| step(&frame, fact));
+    let (tone, mut text) = ending(&frame, fact).unwrap_or_else(|| step(&frame, fact));
+    if next_button(&frame).is_none() {
+        text += " Press “Start again”.";
+    }
     let mark = match fact.action {
         Action::TmCommit => words::message(Message::Commit),
         Action::TmAbort => words::message(Message::Abort),
@@ -82,6 +84,38 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         }
     };
     Some(Outcome::new(tone, &text).marking(mark))
+}
+
+/// The label of a button that leads on, until the transaction is over.
+fn next_button(frame: &Frame<'_, Lab>) -> Option<String> {
+    let Frame { model, state, .. } = *frame;
+    let prepare =
+        model.spec.first(state, RmState::Working).map(|rm| Move::Step(Action::RmPrepare(rm)));
+    let mut moves = [Move::Deliver, Move::Decide].into_iter().chain(prepare);
+    let label = model.name_action(&moves.find(|it| model.accepts(state, it))?);
+    Some(label[..1].to_uppercase() + &label[1..])
+}
+
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let frame = frame::<Lab>(machine)?;
+    let Some(button) = next_button(&frame) else {
+        return Some(
+            "The specification has only one transaction, and that is over. Press “Start again”."
+                .to_owned(),
+        );
+    };
+    let why = match action {
+        "deliver" => "No message would change anything now",
+        "decide" if is_undecided(frame.state) => {
+            "The transaction manager does not have every vote yet"
+        }
+        "decide" => "The transaction manager decides only once",
+        _ if action.starts_with("prepare:") => {
+            "A manager prepares only once, and only before it has decided"
+        }
+        _ => "The specification does not allow that step now",
+    };
+    Some(format!("{why}. Press “{button}”."))
 }
 
 /// A manager that aborted by itself before the transaction manager had decided to abort.
@@ -103,6 +137,13 @@ fn ending(frame: &Frame<'_, Lab>, fact: &Fact) -> Option<(Tone, String)> {
     if let (Some(one), Some(other)) = (first(RmState::Committed), first(RmState::Aborted)) {
         let why = "The transaction manager did not wait for every vote.";
         return Some((Tone::Lost, format!("{one} has committed, but {other} has aborted. {why}")));
+    }
+    if fact.outcome == Some(RmState::Committed) && heard < all {
+        let text = format!(
+            "All managers have committed, but the transaction manager decided with only {heard} of {all} votes. A \
+             commit needs every vote."
+        );
+        return Some((Tone::Lost, text));
     }
     let text = match (fact.outcome?, lone_abort(frame).filter(|_| spec.is_guarded)) {
         (RmState::Committed, _) => format!(
@@ -149,6 +190,10 @@ fn step(frame: &Frame<'_, Lab>, fact: &Fact) -> (Tone, String) {
             };
             format!("The transaction manager has received {heard} of {all} votes. It {may}.")
         }
+        Action::TmAbort if frame.model.outcome(frame.state).is_some() => {
+            "The transaction manager has decided to abort. Every manager had already aborted alone."
+                .to_owned()
+        }
         Action::TmCommit | Action::TmAbort => {
             let decision = if fact.action == Action::TmCommit { "commit" } else { "abort" };
             format!(
@@ -194,5 +239,34 @@ mod tests {
             "Manager 1 has committed, but manager 2 has aborted.",
         );
         says("by-hand", &["prepare:1", "prepare:2", "break"], "All managers have aborted");
+    }
+
+    #[test]
+    fn the_buttons_finish_the_transaction_and_then_lead_to_a_new_start() {
+        let entry = lab_kit::testing::entry::<super::Lab>();
+        for (scene, first, steps, end) in [
+            ("by-hand", "prepare:1", 6, "committed"),
+            ("by-hand&managers=5", "prepare:1", 15, "committed"),
+            ("by-hand", "choose-abort:1", 4, "could only abort"),
+        ] {
+            let (mut run, _) = lab_kit::presses::pressed(entry, scene, &[first]);
+            let next = |run: &kernel::Run| {
+                entry.ordinary_actions(run.machine()).into_iter().flatten().next()
+            };
+            for _ in 0..steps {
+                let offer = next(&run).expect("a button leads on");
+                lab_kit::presses::press(entry, &mut run, &offer.text);
+            }
+            assert_eq!(next(&run), None);
+            let text = (entry.play.outcome)(run.machine()).unwrap().text;
+            assert!(text.contains(end) && text.ends_with("Press “Start again”."), "{text}");
+            let refusal = (entry.play.refusal)(run.machine(), "deliver").unwrap();
+            assert!(refusal.ends_with("is over. Press “Start again”."), "{refusal}");
+        }
+    }
+
+    #[test]
+    fn a_commit_without_every_vote_is_no_success() {
+        says("by-hand&guard=off", &["decide", "deliver", "deliver"], "with only 0 of 2 votes");
     }
 }

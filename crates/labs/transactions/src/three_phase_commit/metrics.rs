@@ -28,6 +28,8 @@ pub(super) const METRICS: &[Metric<Model>] = &{
 };
 
 impl OrderProtocol for ThreePhase {
+    crate::shop::common_state!();
+
     fn served(news: &ProtocolFact) -> Option<CustomerFact> {
         match news {
             ProtocolFact::Customers(served) => Some(*served),

@@ -2,7 +2,7 @@
 
 use super::ThreePhaseCommit;
 use super::properties::participant;
-use super::protocol::{Memory, ProtocolFact, Stage, Why};
+use super::protocol::{ProtocolFact, Stage, Why};
 use super::rules::ThreePhase;
 use crate::cluster::{Action, Node, Power, State};
 use crate::shop::outcomes::reached;
@@ -15,9 +15,11 @@ pub const PLAY: Play = Play {
     preset: "by-hand",
     script: Some("three-phase"),
     param: "detector",
-    buttons: &["restart |order ramen", "order tacos"],
+    buttons: &["order ramen", "order tacos"],
     outcome,
+    refusal: play::refusal::<ThreePhase>,
     fault,
+    repair: play::REPAIR,
     question: "blocked",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -48,10 +50,7 @@ fn plain_fault(lab: &ThreePhaseCommit, state: &State<ThreePhase>) -> Option<Acti
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<ThreePhaseCommit>(machine)?;
-    let Some(Memory::Customers(customers)) = &frame.state.servers.last()?.memory else {
-        return None;
-    };
-    play::outcome(&frame, customers, |order, answer| tell(&frame, order, answer))
+    play::outcome(&frame, |order, answer| tell(&frame, order, answer))
 }
 
 /// The server that first decided an order, and its reason.
@@ -136,7 +135,9 @@ fn reason(frame: &Frame<'_, ThreePhaseCommit>, number: Number) -> String {
         }
         _ => None,
     });
-    why.last().unwrap_or_else(|| "the servers could not finish it together".to_owned())
+    why.last()
+        .or_else(|| play::never_received(frame))
+        .unwrap_or_else(|| "the servers could not finish it together".to_owned())
 }
 
 #[cfg(test)]
@@ -164,5 +165,32 @@ mod tests {
         says("by-hand", &["cut 0-2", "order ramen"], "has no answer. A link is partitioned");
         says("all-uncertain", &["wait"], "None had a pre-commit");
         says("taken-for-crashed", &["wait"], "but the DeliveryService aborted it.");
+    }
+
+    #[test]
+    fn an_order_to_a_crashed_coordinator_is_refused_after_the_repair() {
+        let presses = ["crash 0", "order tacos", "repair", "order tacos"];
+        says(
+            "by-hand",
+            &presses[..3],
+            "tacos is refused: the coordinator was down, and never received it",
+        );
+        says("by-hand", &presses, "tacos is confirmed");
+        says("by-hand", &["break", "repair"], "ramen is confirmed");
+    }
+
+    #[test]
+    fn a_restocked_shop_serves_300_orders() {
+        says("by-hand", &["order ramen"; 3], "Press “Restock the shop”.");
+        crate::shop::play::assert_serves::<super::ThreePhaseCommit>("by-hand", 300, "is confirmed");
+    }
+
+    #[test]
+    fn a_further_fault_is_named_before_the_open_order() {
+        says(
+            "by-hand",
+            &["break", "crash 1"],
+            "InventoryService crashed. The coordinator crashed, but",
+        );
     }
 }

@@ -1,8 +1,6 @@
 //! What the page and the command line offer of the lab: its card, and how parameters make a model.
 
-use super::properties::{
-    ALL_AGREE, BLOCKED, EVERY_YES, NO_LOCK_STAYS, half_done,
-};
+use super::properties::{ALL_AGREE, BLOCKED, EVERY_YES, NO_LOCK_STAYS, half_done};
 use super::rules::{Agreement, PARAMS, TwoPhase};
 use super::{TwoPhaseCommit, lesson, presets, words};
 use crate::cluster::State;

@@ -158,6 +158,11 @@ impl Store {
         self.settled.iter().find(|(other, _)| *other == number).map(|(_, outcome)| *outcome)
     }
 
+    /// Whether the outcome of an order has reached the disk, which may since have dropped it.
+    pub(super) fn has_settled(&self, number: Number) -> bool {
+        self.outcome(number).is_some() || number < self.low_watermark && !self.is_prepared(number)
+    }
+
     /// Whether the disk has a yes vote for an order, and no outcome.
     pub fn is_prepared(&self, number: Number) -> bool {
         self.prepared.iter().any(|(order, _)| order.number == number)

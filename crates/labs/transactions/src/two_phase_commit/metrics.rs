@@ -14,6 +14,8 @@ pub(super) const METRICS: &[Metric<Cluster<TwoPhase>>] = &{
 };
 
 impl OrderProtocol for TwoPhase {
+    crate::shop::common_state!();
+
     fn served(news: &ProtocolFact) -> Option<CustomerFact> {
         match news {
             ProtocolFact::Customers(fact) => Some(*fact),

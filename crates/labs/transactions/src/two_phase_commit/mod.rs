@@ -61,7 +61,7 @@ mod lesson {
 }
 
 #[cfg(feature = "all-labs")]
-pub(crate) use {play::customers, questions::HALF_DONE_QUESTION};
+pub(crate) use questions::HALF_DONE_QUESTION;
 
 use crate::cluster::Cluster;
 

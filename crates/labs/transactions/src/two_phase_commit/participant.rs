@@ -207,9 +207,13 @@ impl Context<'_> {
     fn choose(&self, participant: &Participant, order: Order) -> Result<Row, Shortage> {
         let service = Service::of(self.node);
         let table = &self.store.table;
-        // A committed unit is taken, even if its record is not on disk yet.
+        // A committed unit is taken, even if its record is not on disk yet. Once it is, the table counts the unit.
         let gone = |row: Row| {
-            let is_gone = |job: &&Job| job.phase == Phase::Done && job.row == row;
+            let is_gone = |job: &&Job| {
+                job.phase == Phase::Done
+                    && job.row == row
+                    && !self.store.has_settled(job.order.number)
+            };
             participant.jobs.iter().filter(is_gone).count() as i64
         };
         let is_locked =

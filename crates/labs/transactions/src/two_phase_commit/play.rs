@@ -2,11 +2,11 @@
 
 use super::TwoPhaseCommit;
 use super::properties::{self, coordinator, participant};
-use super::protocol::{Memory, ProtocolFact, Reason};
+use super::protocol::{ProtocolFact, Reason};
 use super::rules::{Agreement, TwoPhase};
 use crate::cluster::{Action, Fact, Node, Power, State};
-use crate::shop::play::{self, named, news, order_until};
-use crate::shop::{self, COORDINATOR, Customers, Order, Service, Shop};
+use crate::shop::play::{self, customers, named, news, order_until};
+use crate::shop::{self, COORDINATOR, Order, Service, Shop};
 use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::list;
 use lab_kit::play::{Outcome, Play, Script, facts, frame};
@@ -14,9 +14,11 @@ use lab_kit::play::{Outcome, Play, Script, facts, frame};
 pub const PLAY: Play = Play {
     preset: "by-hand",
     param: "protocol",
-    buttons: &["restart 0|order ramen", "order tacos", "order pizza"],
+    buttons: &["order ramen", "order tacos", "order pizza"],
     outcome,
+    refusal: play::refusal::<TwoPhase>,
     fault,
+    repair: play::REPAIR,
     question: "blocked",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -64,13 +66,6 @@ fn in_doubt(shop: &Shop, state: &State<TwoPhase>) -> Vec<(Node, Order)> {
     shop.services().filter_map(doubt).collect()
 }
 
-pub(crate) fn customers(state: &State<TwoPhase>) -> Option<&Customers> {
-    match &state.servers.last()?.memory {
-        Some(Memory::Customers(customers)) => Some(customers),
-        _ => None,
-    }
-}
-
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<TwoPhaseCommit>(machine)?;
     let customers = customers(frame.state)?;
@@ -78,9 +73,11 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let is_down = frame.state.server(COORDINATOR).power == Power::Down;
     let outcome = match doubts.first() {
         Some((_, order)) if is_down && order.number == customers.placed => {
-            play::marked(blocked(&frame, &doubts), *order)
+            let mut outcome = blocked(&frame, &doubts);
+            outcome.text.insert_str(0, &play::further_change(frame.model, facts(&frame)));
+            play::marked(outcome, *order)
         }
-        _ => play::outcome(&frame, customers, |order, answer| match answer {
+        _ => play::outcome(&frame, |order, answer| match answer {
             Some(result) => answered(&frame, order, result),
             None => unanswered(&frame, order),
         })?,
@@ -160,16 +157,30 @@ fn answered(frame: &Frame<'_, TwoPhaseCommit>, order: Order, result: shop::Outco
         }
         _ => None,
     };
-    let (tone, text) = match (result, news(frame).find_map(reason)) {
+    let why = news(frame).find_map(reason);
+    if let (shop::Outcome::Abort, Some(why)) = (result, play::never_received(frame)) {
+        return Outcome::new(
+            Tone::Wait,
+            &format!("Your {name} is refused: {why}. So nothing is taken."),
+        );
+    }
+    let is_after_restart = facts(frame)
+        .take_while(|fact| !matches!(shop::served(fact), Some(shop::CustomerFact::Placed(_))))
+        .any(|fact| matches!(fact, Fact::Restarted(COORDINATOR)));
+    let (tone, text) = match (result, why) {
         (shop::Outcome::Commit, None) if is_atomic => (
             Tone::Ok,
             "confirmed. Every service voted yes, so the coordinator told all of them to commit."
                 .to_owned(),
         ),
         (shop::Outcome::Commit, _) => (Tone::Ok, "confirmed.".to_owned()),
+        (shop::Outcome::Abort, None) if is_atomic && is_after_restart => (
+            Tone::Wait,
+            "refused: the restarted coordinator had logged no commit. So every service aborts it, and releases \
+             its locks.".to_owned(),
+        ),
         (shop::Outcome::Abort, why) => {
-            let why =
-                why.unwrap_or_else(|| "the coordinator has no decision to commit it".to_owned());
+            let why = why.as_deref().unwrap_or("the coordinator has no decision to commit it");
             let rest =
                 if is_atomic { " So every service aborts, and nothing is taken." } else { "" };
             (Tone::Wait, format!("refused: {why}.{rest}"))
@@ -198,5 +209,65 @@ mod tests {
     #[test]
     fn a_restart_behind_a_partition_does_not_end_the_order() {
         says("by-hand", &["break", "cut 0-2", "restart 0"], "has no answer. A link is partitioned");
+    }
+
+    #[test]
+    fn the_repair_refuses_the_blocked_order_and_frees_its_dish() {
+        for scene in
+            ["by-hand", "by-hand&presume=nothing", "by-hand&presume=commit", "by-hand&patience=700"]
+        {
+            says(
+                scene,
+                &["break", "repair"],
+                "ramen is refused: the restarted coordinator had logged no commit",
+            );
+            says(scene, &["break", "repair", "order ramen"], "ramen is confirmed");
+        }
+        let presses = ["crash 0", "order tacos", "repair", "order tacos"];
+        says("by-hand", &presses[..2], "The Coordinator is down. Press “Restart Coordinator”.");
+        says(
+            "by-hand",
+            &presses[..3],
+            "tacos is refused: the coordinator was down, and never received it",
+        );
+        says("by-hand", &presses, "tacos is confirmed");
+    }
+
+    #[test]
+    fn an_order_without_an_answer_can_be_asked_for_again() {
+        let presses = ["break", "restart 0", "repair", "order ramen"];
+        says("by-hand", &presses[..2], "No answer has reached you. Press “Ask again”.");
+        says("by-hand", &presses[..3], "ramen is refused");
+        says("by-hand", &presses, "ramen is confirmed");
+    }
+
+    #[test]
+    fn an_order_beside_an_open_one_names_the_limit() {
+        let entry = lab_kit::testing::entry::<super::TwoPhaseCommit>();
+        let (run, _) = lab_kit::presses::pressed(entry, "by-hand", &["break"]);
+        assert_eq!(
+            (entry.play.refusal)(run.machine(), "order tacos").unwrap(),
+            "The shop takes only 1 order at a time, and your order of ramen has no answer yet. Press “Restart \
+             Coordinator”."
+        );
+    }
+
+    #[test]
+    fn a_restocked_shop_serves_300_orders() {
+        let presses = ["order ramen", "order ramen", "repair"];
+        says("by-hand", &presses[..2], "nothing is taken. Press “Restock the shop”.");
+        says("by-hand", &presses, "The shop gets new dishes");
+        crate::shop::play::assert_serves::<super::TwoPhaseCommit>("by-hand", 300, "is confirmed");
+    }
+
+    #[test]
+    fn a_presumed_commit_sells_the_last_dish() {
+        let (scene, presses) = ("by-hand&presume=commit&stock=4&riders=8", ["order ramen"; 5]);
+        says(scene, &presses[..4], "is confirmed");
+        says(
+            scene,
+            &presses,
+            "has no dish left. So every service aborts, and nothing is taken. Press “Restock",
+        );
     }
 }

@@ -5,6 +5,7 @@ use super::shown::{
     Carries, Choice, Doubt, Link, Lock, Loss, Message, Server, Shown, Slip, Status, Timer, Wait,
 };
 use super::words::since;
+use crate::cluster::Remedy;
 use crate::cluster::fact::Loss as Why;
 use crate::cluster::{
     Action, Cluster, Direction, Envelope, Event, Fact, Node, Period, Power, Protocol, State,
@@ -351,9 +352,14 @@ impl<'a, P: Protocol> Source<'a, P> {
                 actions.push((Action::Command(at, command), None));
             }
         });
+        let remedies = self.cluster.protocol.remedies(self.state);
+        let recovery = remedies.iter().find(|it| **it == Remedy::Recover(node));
+        if self.cluster.protocol.is_client(node) && remedies.contains(&Remedy::Retry) {
+            actions.push((Action::Remedy(Remedy::Retry), None));
+        }
         for (action, label) in [
             (Action::Crash(node), "Crash"),
-            (Action::Restart(node), "Restart"),
+            (recovery.map_or(Action::Restart(node), |it| Action::Remedy(*it)), "Restart"),
             (Action::Pause(node), "Pause"),
             (Action::Resume(node), "Resume"),
             (Action::Isolate(node), "Partition from the others"),

@@ -162,8 +162,9 @@ fn actions_are_read_as_they_are_written() {
     let mut state = State::init(7);
     let mut read_all = |state: &State| {
         for action in lab.enabled(state) {
-            let text = lab.write_action(&action);
-            assert_eq!(lab.read_action(state, &text), Some(action));
+            let step = super::model::Move::Step(action);
+            let text = lab.write_action(&step);
+            assert_eq!(lab.read_action(state, &text), Some(step));
             texts.insert(text);
         }
     };
