@@ -83,6 +83,8 @@ pub enum What {
     Lost(Thread, Item, Loss),
     /// A get gave up and returned without an item.
     GotNothing(Thread),
+    /// A get returned without an item, because the queue is closed and empty.
+    FoundClosed(Thread),
     /// A consumer begins to work on an item.
     Begun(Thread, Item),
     /// A consumer of the last stage is done with an item, so long after it was accepted.

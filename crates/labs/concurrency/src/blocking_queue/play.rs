@@ -1,8 +1,9 @@
 //! The three steps of *Play*: put and get, kill the thread that holds the lock, and ask whether threads can deadlock.
 
 use super::action::Action;
-use super::model::{Fact, WakeReason, What};
-use super::setup::{BlockingQueue, Thread};
+use super::model::{Fact, Loss, WakeReason, What};
+use super::ring::Taken;
+use super::setup::{BlockingQueue, Role, Thread};
 use super::state::{Activity, State, Task};
 use super::words::{self, item_name, thread_name};
 use kernel::{Frame, Machine, Tone};
@@ -14,11 +15,14 @@ pub const PLAY: Play = Play {
     param: "capacity",
     buttons: &["put", "get"],
     outcome,
+    refusal,
     fault,
     question: "killed",
     tested: super::story::TESTED,
     ..Play::NONE
 };
+
+const START_AGAIN: &str = "Press “Start again”.";
 
 /// One request takes the lock and dies while it holds it. The next request blocks on that lock.
 fn fault(script: &mut Script) -> Option<String> {
@@ -66,10 +70,13 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         return Some(Outcome { mark: item_of(&frame, thread), ..Outcome::pending(&text) });
     }
     if state.is_doomed {
-        return Some(Outcome::new(
-            Tone::Wait,
-            "The next thread that takes the lock will be killed. Put an item.",
-        ));
+        let advice = match [Task::Put, Task::Get].map(|task| model.idle_thread(state, task)) {
+            [Some(_), _] => "Put an item.",
+            [_, Some(_)] => "Get an item.",
+            _ => START_AGAIN,
+        };
+        let text = format!("The next thread that takes the lock will be killed. {advice}");
+        return Some(Outcome::new(Tone::Wait, &text));
     }
     let mut earlier = facts(&frame);
     while let Some(Fact { what, .. }) = earlier.next() {
@@ -84,54 +91,128 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
 fn result<'a>(
     frame: &Frame<'_, BlockingQueue>,
     what: &What,
-    mut earlier: impl Iterator<Item = &'a Fact>,
+    earlier: impl Iterator<Item = &'a Fact> + Clone,
 ) -> Option<Outcome> {
     let model = frame.model;
-    let mut was_woken = |thread| {
-        let start = earlier.find_map(|fact| match fact.what {
-            What::Woke(woken, why) if woken == thread => Some(why == WakeReason::Notified),
-            What::Unlocked(done) if done == thread => Some(false),
-            _ => None,
-        });
-        start.unwrap_or(false)
-    };
-    let level = format!("The queue now holds {}.", items(frame.state));
+    let earlier = earlier.map(|fact| &fact.what);
+    let is_users = |thread| model.is_user_driven(thread);
+    let level = format!("The queue now holds {}.", items(frame));
     Some(match *what {
-        What::Slept(thread) => {
+        What::Slept(thread) if is_users(thread) => {
             let until = match frame.state.thread(thread).task {
                 Task::Get => "the queue is empty. The consumer sleeps until a put wakes it.",
                 _ => "the queue is full. The producer sleeps until a get frees a slot.",
             };
-            let text = format!("{} blocks, because {until}", request(frame, thread));
+            let blocks =
+                if waking(thread, earlier).is_some() { "woke, but blocks again" } else { "blocks" };
+            let text = format!("{} {blocks}, because {until}", request(frame, thread));
             Outcome { mark: item_of(frame, thread), ..Outcome::new(Tone::Wait, &text) }
         }
-        What::Put(thread, _, item) => {
+        What::Put(thread, _, item) if is_users(thread) => {
             let item = item_name(model, &item);
-            let text = match was_woken(thread) {
-                true => format!(
-                    "Your get freed a slot. That woke the blocked producer, which put {item}. {level}"
-                ),
-                false => format!("You put {item}, and did not have to wait. {level}"),
-            };
-            Outcome::new(Tone::Ok, &text).marking(item)
+            let (tone, text) = put(model, thread, &item, earlier);
+            Outcome::new(tone, &format!("{text} {level}")).marking(item)
         }
-        What::Took(thread, Some(item), super::ring::Taken::InTurn, _) => {
+        What::Took(thread, Some(item), Taken::InTurn, _) if is_users(thread) => {
             let item = item_name(model, &item);
-            let text = match was_woken(thread) {
-                true => format!("Your put woke the blocked consumer, which took {item}. {level}"),
-                false => format!("You got {item}, the item that had waited longest. {level}"),
+            let text = match waking(thread, earlier) {
+                Some(WakeReason::Notified) => {
+                    format!("Your put woke the blocked consumer, which took {item}.")
+                }
+                Some(_) => format!("The blocked consumer woke, and took {item}."),
+                None => format!("You got {item}, the item that had waited longest."),
             };
-            Outcome::new(Tone::Ok, &text).marking(item)
+            Outcome::new(Tone::Ok, &format!("{text} {level}")).marking(item)
         }
+        What::Took(_, Some(_), Taken::InTurn, _) => return None,
+        What::FoundClosed(thread) if is_users(thread) => {
+            let text = format!(
+                "Your get returned no item, because the queue is closed and empty. {START_AGAIN}"
+            );
+            Outcome::new(Tone::Wait, &text)
+        }
+        What::MetPill(thread) if is_users(thread) => {
+            let text = format!(
+                "Your get found the poison pill, and returned no item. The pill stays for the next consumer. \
+                 {START_AGAIN}"
+            );
+            Outcome::new(Tone::Wait, &text)
+        }
+        What::Lost(_, _, Loss::Closed) => Outcome::of_change(&words::say(model, what), START_AGAIN),
         What::Took(..)
         | What::Lost(..)
         | What::GotNothing(_)
         | What::Closed(..)
         | What::Poisoned(..)
-        | What::MetPill(_)
-        | What::Killed(..)
-        | What::Died => Outcome::of_change(&words::say(model, what), &level),
+        | What::Killed(..) => Outcome::of_change(&words::say(model, what), &level),
+        What::Died => Outcome::of_change(&words::say(model, what), START_AGAIN),
         _ => return None,
+    })
+}
+
+/// Why a thread last woke during its request, if it had to sleep.
+fn waking<'a>(thread: Thread, mut earlier: impl Iterator<Item = &'a What>) -> Option<WakeReason> {
+    earlier.find_map(|what| match *what {
+        What::Woke(woken, why) if woken == thread => Some(Some(why)),
+        What::Unlocked(done) if done == thread => Some(None),
+        _ => None,
+    })?
+}
+
+/// How an item got into the queue.
+fn put<'a>(
+    model: &BlockingQueue,
+    thread: Thread,
+    item: &str,
+    earlier: impl Iterator<Item = &'a What> + Clone,
+) -> (Tone, String) {
+    if let Some(What::Lost(_, oldest, Loss::Oldest)) = earlier.clone().next() {
+        let oldest = item_name(model, oldest);
+        return (
+            Tone::Lost,
+            format!("You put {item} into the full queue, which dropped {oldest}, its oldest item."),
+        );
+    }
+    let mut asleep =
+        earlier.clone().take_while(|what| !matches!(what, What::Slept(it) if *it == thread));
+    let got = asleep.find_map(|what| match what {
+        What::Took(by, Some(got), ..) if model.is_user_driven(*by) => Some(item_name(model, got)),
+        _ => None,
+    });
+    match (waking(thread, earlier), got) {
+        (None, _) => (Tone::Ok, format!("You put {item}, and did not have to wait.")),
+        (Some(WakeReason::Notified), Some(got)) => (
+            Tone::Ok,
+            format!(
+                "You got {got}, which freed a slot. That woke the blocked producer, which put {item}."
+            ),
+        ),
+        (Some(_), _) => (Tone::Wait, format!("The blocked producer woke, and put {item}.")),
+    }
+}
+
+/// Why no thread is free for a put or a get.
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let Frame { model, state, .. } = frame::<BlockingQueue>(machine)?;
+    let (role, who, other, advice) = match action {
+        "put" => (Role::Producer, "producer", Task::Get, "Get an item to free a slot."),
+        "get" => (Role::Consumer(model.last_stage()), "consumer", Task::Put, "Put an item."),
+        _ => return None,
+    };
+    let is_blocked = state.all(Activity::Sleep).any(|thread| model.role(thread) == role);
+    let advice = if model.idle_thread(state, other).is_some() { advice } else { START_AGAIN };
+    let killed = state.all(Activity::Killed).filter(|thread| model.role(*thread) == role).count();
+    let all = if role == Role::Producer { model.producers } else { model.consumers };
+    Some(if state.is_dead {
+        format!("The memory is used up, and the process has died. {START_AGAIN}")
+    } else if dead_holder(state).is_some() {
+        format!("No {who} is free, because a dead thread holds the lock for ever. {START_AGAIN}")
+    } else if killed == usize::from(all) {
+        format!("No {who} is alive. {START_AGAIN}")
+    } else if is_blocked {
+        format!("No {who} is free: a blocked {who} cannot begin another {action}. {advice}")
+    } else {
+        format!("No {who} is free yet. Try again in a moment.")
     })
 }
 
@@ -142,9 +223,9 @@ fn stuck(frame: &Frame<'_, BlockingQueue>, dead: Thread) -> Outcome {
         .flat_map(|it| state.all(it));
     let harm = match waiting.next() {
         Some(thread)
-            if state.thread(thread).task == Task::Get && state.buffers[0].ring.count > 0 =>
+            if state.thread(thread).task == Task::Get && frame.model.levels(state).depth > 0 =>
         {
-            format!("A get now waits for ever, though the queue holds {}.", items(state))
+            format!("A get now waits for ever, though the queue holds {}.", items(frame))
         }
         Some(thread) => format!("{} waits for ever.", request(frame, thread)),
         None => "Every further put or get will wait for ever.".to_owned(),
@@ -152,12 +233,15 @@ fn stuck(frame: &Frame<'_, BlockingQueue>, dead: Thread) -> Outcome {
     let name = thread_name(frame.model, dead);
     Outcome::new(
         Tone::Lost,
-        &format!("{name} died while it held the lock, and no other thread can release it. {harm}"),
+        &format!(
+            "{name} died while it held the lock, and no other thread can release it. {harm} {START_AGAIN}"
+        ),
     )
 }
 
-fn items(state: &State) -> String {
-    match state.buffers.iter().map(|buffer| buffer.ring.count.max(0) as u64).sum() {
+/// The items in the queue, without a poison pill.
+fn items(frame: &Frame<'_, BlockingQueue>) -> String {
+    match frame.model.levels(frame.state).depth {
         0 => "no item".to_owned(),
         count => counted(count, "item"),
     }
@@ -174,5 +258,70 @@ fn request(frame: &Frame<'_, BlockingQueue>, thread: Thread) -> String {
         (Task::Put | Task::Pill, _) => "Your put".to_owned(),
         (Task::Get, _) => "Your get".to_owned(),
         (Task::Close, _) => "Your close".to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::BlockingQueue;
+    use lab_kit::presses::{pressed, sentence};
+
+    #[track_caller]
+    fn says(scene: &str, presses: &[&str], words: &str) {
+        let text = sentence::<BlockingQueue>(scene, presses);
+        assert!(text.starts_with(words), "{text}");
+    }
+
+    #[test]
+    fn a_get_from_a_closed_and_empty_queue_names_no_item() {
+        let (presses, nothing) = (
+            ["put", "close", "get", "get"],
+            "Your get returned no item, because the queue is closed",
+        );
+        says("by-hand", &presses[..3], "You got a1");
+        says("by-hand", &presses, nothing);
+        says("by-hand", &["get", "close"], nothing);
+    }
+
+    #[test]
+    fn the_get_that_wakes_the_producer_names_both_items() {
+        let words = "You got a1, which freed a slot. That woke the blocked producer, which put a4.";
+        says("by-hand", &["put", "put", "put", "put", "get"], words);
+    }
+
+    #[test]
+    fn a_lost_item_is_named_with_its_small_letter() {
+        says("by-hand&when-full=reject", &["put"; 4], "Item a4 was rejected");
+        says(
+            "by-hand&when-full=drop-oldest",
+            &["put"; 4],
+            "You put a4 into the full queue, which dropped a1",
+        );
+        says("by-hand", &["close", "put"], "Item a1 was refused");
+    }
+
+    #[test]
+    fn a_spurious_wake_up_has_a_sentence_of_its_own() {
+        says("by-hand", &["get", "wake:1"], "Your get woke, but blocks again");
+    }
+
+    #[test]
+    fn a_request_without_a_free_thread_says_how_to_go_on() {
+        let entry = lab_kit::testing::entry::<BlockingQueue>();
+        for (presses, action, advice) in [
+            (&["put"; 4][..], "put", "Get an item to free a slot."),
+            (&["get"], "get", "Put an item."),
+            (&["get", "kill:1"], "get", "No consumer is alive. Press “Start again”."),
+            (&["break"], "put", "holds the lock for ever. Press “Start again”."),
+        ] {
+            let (run, _) = pressed(entry, "by-hand", presses);
+            let why = (entry.play.refusal)(run.machine(), action).unwrap();
+            assert!(why.ends_with(advice), "{why}");
+        }
+    }
+
+    #[test]
+    fn a_poison_pill_is_no_item() {
+        says("by-hand", &["pill"], "Your thread put a poison pill. The queue now holds no item.");
     }
 }

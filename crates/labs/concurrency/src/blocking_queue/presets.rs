@@ -10,7 +10,7 @@ lab_kit::presets! { super::params::PARAMS;
     ["How it works"]
     "by-hand", "Put and get, by hand",
         "producers=1&consumers=1&arrivals=by-hand&services=at-once&grain=sections&seed=7",
-        "The queue holds three items. A fourth put blocks until you get one, and a get from the \
+        "The queue has room for three items. A fourth put blocks until you get one, and a get from the \
          empty queue blocks until you put one.";
     "filling-up", "The queue fills up",
         "consumers=1&arrival=1000&arrivals=constant&service=5000&services=constant&grain=sections\

@@ -117,6 +117,7 @@ impl BlockingQueue {
             Activity::Move
         } else if buffer.is_closed {
             state.thread_mut(thread).is_leaving = true;
+            self.tell(state, What::FoundClosed(thread), cx);
             Activity::Unlock
         } else if gave_up {
             self.tell(state, What::GotNothing(thread), cx);

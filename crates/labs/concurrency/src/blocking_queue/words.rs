@@ -69,6 +69,9 @@ pub(super) fn say(model: &BlockingQueue, what: &What) -> Said {
         What::Took(thread, item, taken, _) => say_took(model, *thread, item.as_ref(), *taken),
         What::Lost(thread, item, loss) => say_lost(who(thread), name(item), *loss),
         What::GotNothing(thread) => Said::plain(format!("{} gave up without an item", who(thread))),
+        What::FoundClosed(thread) => {
+            Said::plain(format!("{} got no item: the queue is closed and empty", who(thread)))
+        }
         What::Begun(thread, item) => {
             Said::plain(format!("{} works on {}", who(thread), name(item)))
         }
@@ -131,11 +134,11 @@ fn say_took(model: &BlockingQueue, thread: Thread, item: Option<&Item>, taken: T
 
 fn say_lost(who: String, item: String, loss: Loss) -> Said {
     let text = match loss {
-        Loss::Rejected => format!("{item} was rejected, and {who} got an error"),
-        Loss::Newest => format!("{item} was dropped, and {who} was not told"),
+        Loss::Rejected => format!("item {item} was rejected, and {who} got an error"),
+        Loss::Newest => format!("item {item} was dropped, and {who} was not told"),
         Loss::Oldest => format!("{who} dropped {item}, the oldest item, to make room"),
         Loss::GaveUp => format!("{who} gave up and kept {item}"),
-        Loss::Closed => format!("{item} was refused: the queue is closed"),
+        Loss::Closed => format!("item {item} was refused: the queue is closed"),
     };
     Said::mark(Tone::Lost, text)
 }

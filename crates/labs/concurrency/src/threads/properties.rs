@@ -14,6 +14,8 @@ use super::words::lock_name;
 pub(super) const NO_UPDATE_IS_LOST: &str = "No update is lost";
 /// The law about threads that wait for each other.
 pub(super) const NO_DEADLOCK: &str = "No deadlock occurs";
+pub(super) const CRASH_IS_ISOLATED: &str = "A crash ends no other process";
+pub(super) const A_PROCESS_CRASHES: &str = "A process crashes";
 pub(super) const NONE_ABANDONED: &str = "No thread dies because the main thread ended";
 
 pub(super) const LAWS: &[Law<Threads>] = &[
@@ -35,8 +37,8 @@ pub(super) const LAWS: &[Law<Threads>] = &[
     Law::sometimes_step("A thread agrees to stop", |_, change| {
         sees(change, |what| matches!(what, What::Acknowledged(_)))
     }),
-    Law::always_step("A crash ends no other process", crash_is_isolated),
-    Law::sometimes_step("A process crashes", |_, change| {
+    Law::always_step(CRASH_IS_ISOLATED, crash_is_isolated),
+    Law::sometimes_step(A_PROCESS_CRASHES, |_, change| {
         sees(change, |what| matches!(what, What::Crashed(_)))
     }),
 ];

@@ -95,6 +95,16 @@ impl Lane {
         lane
     }
 
+    /// The most workers that compute at the same time.
+    pub fn most_computing(&self) -> usize {
+        let computes = |changes: &[(Span, Option<Activity>)], at: Span| {
+            let past = changes.partition_point(|(from, _)| *from <= at);
+            matches!(changes[..past].last(), Some((_, Some(Activity::Computes))))
+        };
+        let computing = |at| self.workers.iter().filter(|changes| computes(changes, at)).count();
+        self.workers.iter().flatten().map(|(at, _)| computing(*at)).max().unwrap_or(0)
+    }
+
     fn record(&mut self, now: Span, state: &State) {
         (self.took, self.finished) = (now, 0);
         for (id, changes) in (FIRST_WORKER..).zip(&mut self.workers) {

@@ -1,17 +1,18 @@
-//! The lab's second model: one job, run in three ways side by side.
+//! The lab's driver: one job, run in three ways side by side.
 //!
 //! It has no rules of its own. Each lane is a run of [`Threads`](super::Threads), simulated to its end when the job
 //! starts. This model only reports when each lane ends.
 
 mod lane;
 mod play;
+mod properties;
 #[cfg(feature = "view")]
 mod view;
 
 pub(super) use play::PLAY;
 
 use super::setup::{Program, Setup};
-use kernel::{Class, Cx, Law, Model, Said, Search, Span, Time, Tone};
+use kernel::{Class, Cx, Figure, Law, Model, Said, Search, Span, Time, Tone};
 use lab_kit::measure::numbers::stopwatch;
 use lab_kit::play::Driver;
 use lane::{Lane, Runner};
@@ -58,6 +59,19 @@ enum Fact {
     Failed(Runner, u8),
 }
 
+impl Job {
+    /// A lane, once it has ended. Lanes of equal length end in their order.
+    fn ended(&self, runner: Runner) -> Option<&Lane> {
+        let (nth, lane) = self.lanes.iter().enumerate().find(|(_, lane)| lane.runner == runner)?;
+        let later = self
+            .lanes
+            .iter()
+            .enumerate()
+            .filter(|(other, it)| (it.took, *other) > (lane.took, nth));
+        (later.count() >= usize::from(self.running)).then_some(lane)
+    }
+}
+
 impl Race {
     fn is_computing(&self) -> bool {
         self.setup.program == Program::Compute
@@ -71,7 +85,7 @@ impl Model for Race {
     type Fact = Fact;
 
     const VERSION: u32 = <super::Threads as Model>::VERSION;
-    const LAWS: &'static [Law<Race>] = &[];
+    const LAWS: &'static [Law<Race>] = properties::LAWS;
     const MESSAGES: bool = false;
 
     fn search(&self) -> Search {
@@ -139,6 +153,10 @@ impl Model for Race {
         }
     }
 
+    fn figures(&self, state: &Option<Job>) -> Vec<Figure> {
+        properties::figures(state.as_ref())
+    }
+
     fn name_event(&self, End(nth): &End) -> String {
         ["the end of the lane “", Runner::SHOWN[usize::from(*nth)].name(), "”"].concat()
     }
@@ -174,6 +192,10 @@ impl Driver for Race {
             || "Three lanes wait for a job: one thread, four threads under a GIL, and four processes.".to_owned(),
             |outcome| outcome.text,
         )
+    }
+
+    fn warning(&self, state: &Option<Job>, law: &str) -> Option<String> {
+        properties::warning(state.as_ref()?, law)
     }
 
     #[cfg(feature = "view")]

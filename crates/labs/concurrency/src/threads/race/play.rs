@@ -18,6 +18,7 @@ pub const PLAY: Play = Play {
         values: [(COMPUTES, "Computing"), (WAITS, "Waiting for I/O")],
     }),
     outcome,
+    refusal,
     fault,
     question: "interpreter-lock",
     tested: crate::threads::story::TESTED,
@@ -42,6 +43,12 @@ fn plain_fault(lab: &Threads, state: &State) -> Option<Action> {
     }
     let going = state.numbered().filter(|(_, thread)| thread.is_going());
     going.last().map(|(id, _)| Action::Crash(id))
+}
+
+fn refusal(machine: &dyn Machine, _: &str) -> Option<String> {
+    let job = frame::<Race>(machine)?.state.as_ref()?;
+    (job.running > 0)
+        .then(|| "The lanes run one job at a time. Wait until this job has ended.".to_owned())
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
