@@ -4,7 +4,7 @@
 use super::cluster::Name;
 use super::messages::{Action, Fact};
 use super::observer::Answer;
-use super::params::{DatabaseScaling, Mistake};
+use super::params::{DatabaseScaling, MACHINES, Mistake};
 use super::query::{Query, User};
 use super::state::State;
 use kernel::{Machine, Model, Tone};
@@ -25,6 +25,7 @@ pub const PLAY: Play = Play {
         ],
     }),
     outcome,
+    refusal,
     is_idle: Some(is_idle),
     fault,
     question: "own-write",
@@ -66,6 +67,19 @@ fn fault(script: &mut Script) -> Option<String> {
     }
     act(script, Action::Reload)?;
     Some("Like, then read from a replica at once".to_owned())
+}
+
+/// Why no machine can be added.
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let state = frame::<DatabaseScaling>(machine)?.state;
+    let why = match action {
+        "replicate" | "split" if state.machines.len() >= MACHINES.into() => {
+            format!("The lab has room for {MACHINES} machines. Press “Start again” to begin with fewer.")
+        }
+        "replicate" => "The lab adds replicas only to a table that is not split. Set “Layout at the start” to “read replicas”.".to_owned(),
+        _ => return None,
+    };
+    Some(why)
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
@@ -170,6 +184,16 @@ mod tests {
             after("by-hand", &["like", "read"])
                 .starts_with("Replica 1 answered Ann’s read: post 8 has 4")
         );
+    }
+
+    #[test]
+    fn the_limit_of_machines_names_itself() {
+        let entry = lab_kit::testing::entry::<DatabaseScaling>();
+        let mut run = entry.run("by-hand").unwrap();
+        while run.machine().resolve("replicate").is_ok() {
+            lab_kit::presses::press(entry, &mut run, "replicate");
+        }
+        assert!(refusal(run.machine(), "replicate").unwrap().contains("room for 6 machines"));
     }
 
     #[test]

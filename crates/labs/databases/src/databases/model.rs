@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 const WRITES: Budget = Budget(Budget::FIRST);
 /// The most orders that a run adds.
-const ADDED_MAX: usize = 2_000;
+pub(super) const ADDED_MAX: usize = 2_000;
 /// The number of different orders that can come next.
 const VARIANTS: u32 = 2;
 /// The most orders with which a search asks about every order.

@@ -1,6 +1,6 @@
 //! The three steps of *Play*: find an order, write one past the indexes, and ask whether the stores can disagree.
 
-use super::model::{Action, Databases, Fact};
+use super::model::{ADDED_MAX, Action, Databases, Fact};
 use super::order::Field::{Customer, Id};
 use super::params::Compare;
 use super::question::Topic;
@@ -30,6 +30,7 @@ pub const PLAY: Play = Play {
         values: [(Compare::Pair as i64, "Two stores"), (Compare::Stores as i64, "Nine stores")],
     }),
     outcome,
+    refusal,
     fault,
     question: "same-answer",
     tested: super::story::TESTED,
@@ -48,10 +49,32 @@ fn fault(script: &mut Script) -> Option<String> {
     Some("Write an order, skip the index".to_owned())
 }
 
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let frame = frame::<Databases>(machine)?;
+    if frame.model.settings.compare == Compare::Trees {
+        return Some(
+            "The two trees take only batches of writes. Choose “Two stores” to ask for an order."
+                .to_owned(),
+        );
+    }
+    let is_full = matches!(action, "write" | "import") && !frame.model.can_write(frame.state);
+    is_full.then(|| {
+        format!(
+            "The stores take {} more at most. Press “Start again”.",
+            counted(ADDED_MAX as u64, "order")
+        )
+    })
+}
+
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<Databases>(machine)?;
     let is_pair = frame.model.settings.compare == Compare::Pair;
     let shown: &[Layout] = if is_pair { &Layout::PAIR } else { Layout::ALL };
+    // Only the choice of what the picture shows writes nothing to the log.
+    if frame.recent.back().map_or(0, |told| told.step) < frame.step {
+        let stores = frame.state.opened.map_or("all nine stores".to_owned(), |it| store(it, shown));
+        return Some(Outcome::new(Tone::Plain, &format!("The picture shows {stores}.")));
+    }
     let (outcome, title) = match facts(&frame).next()? {
         Fact::Asked(asked) => (answered(asked, shown), words::question(&asked.question)),
         Fact::Written(it) => {
@@ -156,6 +179,12 @@ mod tests {
             "There is no order 513. The stores have the orders 1 to 512."
         );
         assert!(after(&["write", "order:513"]).starts_with("Order 513 is found."));
+    }
+
+    #[test]
+    fn opening_a_store_has_its_own_sentence() {
+        let text = sentence::<Databases>("by-hand&compare=stores", &["order:315", "open-all"]);
+        assert_eq!(text, "The picture shows all nine stores.");
     }
 
     #[test]

@@ -35,12 +35,14 @@ pub struct State {
     order: Option<Vec<u8>>,
     /// The steps of this round.
     pub(super) steps: Aside<Vec<Step>>,
-    totals: Aside<Totals>,
+    pub(super) totals: Aside<Totals>,
 }
 
 /// Counts over all rounds.
 #[derive(Clone, Copy, Debug, Default)]
-struct Totals {
+pub(super) struct Totals {
+    /// The rounds that have ended.
+    pub rounds: u32,
     wrong: u32,
     commits: u32,
     refusals: u32,
@@ -122,6 +124,7 @@ impl Isolation {
         cx.tell(Fact::Ran(step));
         if state.round.is_over() {
             let explanation = state.round.outcome().explanations(&self.program).next();
+            totals.rounds += 1;
             totals.wrong += u32::from(explanation.is_none());
             cx.tell(Fact::Ended { explanation, refusals: state.round.refusals() });
         }
@@ -273,7 +276,7 @@ impl Model for Isolation {
     fn figures(&self, state: &State) -> Vec<Figure> {
         let figure =
             |key, label, count: u32| Figure { key, label, value: Some(count.into()), unit: "" };
-        let Totals { wrong, commits, refusals } = state.totals.0;
+        let Totals { wrong, commits, refusals, .. } = state.totals.0;
         vec![
             figure("wrong", "Rounds that went wrong", wrong),
             figure("commits", "Commits", commits),

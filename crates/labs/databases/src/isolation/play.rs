@@ -23,6 +23,7 @@ pub const PLAY: Play = Play {
         ],
     }),
     outcome,
+    refusal,
     fault,
     question: "lost-update",
     tested: super::story::TESTED,
@@ -42,6 +43,28 @@ fn fault(script: &mut Script) -> Option<String> {
     Some(label)
 }
 
+/// Why a transaction cannot run a statement.
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let frame = frame::<Isolation>(machine)?;
+    let round = &frame.state.round;
+    let is_it = |who: &usize| frame.model.write_action(&Action::Run(*who as u8)) == action;
+    let who = (0..round.clients.len()).find(is_it)?;
+    let Some(other) = round.runnable().next() else {
+        let why = if round.is_over() {
+            "All transactions have ended"
+        } else {
+            "The transactions are in a deadlock"
+        };
+        return Some(format!("{why}. Press “Start again” for a new round."));
+    };
+    let why = if round.clients[who].fate.is_some() { "has ended" } else { "waits for a lock" };
+    let place = if other < PLAY.buttons.len() { "" } else { ", under “More faults”" };
+    Some(format!(
+        "{}’s transaction {why}. Run {}’s next statement{place}.",
+        NAMES[who], NAMES[other]
+    ))
+}
+
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<Isolation>(machine)?;
     let (lab, state, round) = (frame.model, frame.state, &frame.state.round);
@@ -51,12 +74,16 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let did = Sql::of(&lab.program).sentence(step);
     if round.is_over() {
         let (tone, text) = result(lab, state);
-        return Some(Outcome::new(tone, &text));
+        // Two rounds often end alike.
+        let rounds = state.totals.0.rounds;
+        let number = if rounds > 1 { format!(" That was round {rounds}.") } else { String::new() };
+        return Some(Outcome::new(tone, &(text + &number)));
     }
     let (tone, next) = match step.reply {
         _ if round.runnable().next().is_none() => (
             Tone::Lost,
-            "Deadlock: the transactions wait for each other, and the database does not notice.",
+            "Deadlock: the transactions wait for each other, and the database does not notice. \
+             Press “Start again”.",
         ),
         _ if !step.anomalies.is_empty() => (Tone::Lost, NEXT),
         Reply::Waits(_) => (Tone::Wait, "The statement goes on when that lock is released."),
@@ -122,7 +149,8 @@ fn result(lab: &Isolation, state: &State) -> (Tone, String) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lab_kit::presses::sentence;
+    use lab_kit::presses::{pressed, sentence};
+    use lab_kit::testing::entry;
 
     const LOST: &str = "Lost update: Ann overwrote the committed 120. \
                         The result is x = 130, but a serial order gives x = 150.";
@@ -147,8 +175,22 @@ mod tests {
         {
             assert_eq!(after("by-hand", presses), LOST);
         }
+        assert_eq!(after("by-hand", &["break", "break"]), [LOST, " That was round 2."].concat());
         let saved = after("by-hand&level=serializable", &["run-a", "break"]);
         assert!(saved.starts_with("At serializable, the database aborted Ann"), "{saved}");
+    }
+
+    #[test]
+    fn a_statement_that_cannot_run_says_how_to_go_on() {
+        let refusal = |presses: &[&str]| {
+            refusal(pressed(entry::<Isolation>(), "by-hand", presses).0.machine(), "run-a").unwrap()
+        };
+        assert_eq!(
+            refusal(&["run-a"; 3]),
+            "Ann’s transaction has ended. Run Bob’s next statement."
+        );
+        assert!(refusal(&["run-b", "run-b", "run-a", "run-a"]).contains("waits for a lock"));
+        assert!(refusal(&["break"]).contains("“Start again”"));
     }
 
     #[test]

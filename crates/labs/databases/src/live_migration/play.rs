@@ -13,9 +13,11 @@ pub const PLAY: Play = Play {
     preset: "step-by-step",
     script: Some("seven-steps"),
     param: "capture",
-    buttons: &["write-soup", "step-1|step-2|step-3|step-4|step-5|step-6|step-7|go-back"],
+    buttons: &["write-soup", "step-1|step-2|step-3|step-4|step-5|step-6|step-7"],
     outcome,
+    refusal,
     fault,
+    repair: "go-back",
     question: "seven-steps",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -31,6 +33,10 @@ fn fault(script: &mut Script) -> Option<String> {
     let progress = frame.state.migration().filter(|it| !it.is_returning)?.progress;
     let is_open = |step: &Step| progress[*step as usize] == Progress::Waiting;
     let step = [Step::Copy, Step::Switch].into_iter().find(is_open)?;
+    // Clients that have left the proxy do not meet the cutover.
+    if step == Step::Switch && !is_open(&Step::GoDirect) {
+        return None;
+    }
     let skips_capture = frame.model.mistake == Mistake::CopyFirst && step == Step::Copy;
     for earlier in Step::ALL.into_iter().filter(|it| *it < step && is_open(it) && !skips_capture) {
         script.act(&Action::Begin(earlier).text())?;
@@ -59,6 +65,25 @@ fn plain_fault(_: &LiveMigration, state: &State) -> Option<Action> {
     }))
 }
 
+/// Why no step can begin.
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let frame = frame::<LiveMigration>(machine)?;
+    let why = match frame.state.migration().filter(|_| frame.model.plan.moves()) {
+        None => "This plan has no steps. Choose the preset “Move it yourself”.",
+        Some(_) if !action.starts_with("step-") => return None,
+        Some(state) if state.is_returning => {
+            "The move is rolled back. Press “Start again” for a new move."
+        }
+        Some(state) if state.has_moved() => {
+            "All seven steps are done. Press “Start again” for a new move."
+        }
+        Some(_) => {
+            "This step has begun already, or needs the proxy. Take another step, or press “Start again”."
+        }
+    };
+    Some(why.to_owned())
+}
+
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<LiveMigration>(machine)?;
     let state = frame.state.migration()?;
@@ -80,7 +105,8 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     if let Some((side, value)) = state.lost() {
         let place = side.name(frame.model.plan);
         let text = format!(
-            "A write is lost: {value} was acknowledged, but clients now use the {place}, which lacks it."
+            "{}. A write is lost: {value} was acknowledged, but clients now use the {place}, which lacks it.",
+            said.text
         );
         return Some(Outcome::new(Tone::Lost, &text));
     }
@@ -129,7 +155,9 @@ fn of_write(
                 .take_while(|it| !matches!(it, Fact::Began(_)))
                 .any(|it| matches!(it, Fact::Held { .. }));
     let is_captured = state.stream(side).is_on;
-    let (tone, text) = match copied.filter(|(carried, _)| carried.version < value.version) {
+    let (tone, text) = match copied
+        .filter(|(carried, _)| side == Side::Old && carried.version < value.version)
+    {
         Some((carried, then)) => {
             let race = format!("You wrote {value} while the copier carried v{}.", carried.version);
             let rest = match is_captured {
@@ -187,7 +215,8 @@ fn of_step(lab: &LiveMigration, state: &Migration, step: Step) -> Outcome {
             "Both clients point at a proxy that is not there, so their writes will fail."
         }
         Step::Switch if state.primary == Side::Old => {
-            "The rollback is done: the proxy sends writes to the old database again."
+            let text = "The rollback is done: the proxy sends writes to the old database again.";
+            return Outcome::new(Tone::Ok, text);
         }
         Step::Switch => "The cutover is done: the proxy sends writes to the new database.",
         Step::GoDirect => "Both clients write straight to the new database.",
@@ -209,6 +238,22 @@ mod tests {
     use lab_kit::testing::Driver;
 
     const LAB: Driver<LiveMigration> = Driver::NEW;
+
+    #[test]
+    fn the_button_of_the_steps_never_rolls_back() {
+        let steps = ["step-2", "step-3", "step-4", "step-5", "step-6", "step-7"];
+        let (run, _) = lab_kit::presses::pressed(LAB.entry(), "step-by-step", &steps);
+        assert!(LAB.entry().ordinary_actions(run.machine())[1].is_none());
+        assert!(refusal(run.machine(), "step-7").unwrap().starts_with("All seven steps are done."));
+        assert_eq!(LAB.entry().repair(run.machine()).unwrap().text, "go-back");
+    }
+
+    #[test]
+    fn the_fault_does_not_send_clients_back_to_the_old_database() {
+        let (run, _) =
+            lab_kit::presses::pressed(LAB.entry(), "step-by-step", &["step-2", "step-6"]);
+        assert!(LAB.entry().fault(run.machine()).is_none());
+    }
 
     #[test]
     fn the_sentence_follows_a_write_through_each_race() {

@@ -221,6 +221,9 @@ impl Lab for Locks {
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
         let settings = Settings::try_read(params)?;
+        if settings.by_hand && !settings.workload.has_rounds() {
+            return Err("This workload cannot be played step by step. Choose one of the presets under “Numbers”.".to_owned());
+        }
         Ok(Locks { settings, seed: 0 })
     }
 

@@ -9,6 +9,7 @@
 
 // The algorithm.
 mod allocator;
+mod by_hand;
 mod engine;
 mod fact;
 mod locking;
@@ -23,7 +24,6 @@ mod timeline;
 mod workload;
 
 // The teaching.
-mod by_hand;
 mod card;
 #[cfg(any(test, feature = "view"))]
 mod curves;

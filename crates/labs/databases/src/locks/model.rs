@@ -1,5 +1,6 @@
 //! The model: it hands events and user actions to the engine, and gives them their words.
 
+use super::by_hand::{Turns, open_deadlock};
 use super::engine::{Engine, Host};
 use super::fact::{Cause, Fact};
 use super::params::{Settings, Workload};
@@ -9,6 +10,7 @@ use super::{allocator, metrics, properties};
 use crate::lock_table::Owner;
 use kernel::rng::{exponential_span, keyed};
 use kernel::{Allowance, Budget, Class, Cx, Figure, Law, Metric, Model, Row, Said, Search, Span};
+use lab_kit::play::ByHand;
 use std::collections::VecDeque;
 
 const ABORTS: Budget = Budget(Budget::FIRST);
@@ -33,6 +35,8 @@ pub enum Action {
     Step(Owner),
     /// A new round begins, with transactions that want the same rows in opposite orders.
     Cross,
+    /// A client aborts its transaction, because that is in a deadlock.
+    EndDeadlock(Owner),
 }
 
 impl Action {
@@ -43,6 +47,7 @@ impl Action {
             Action::Abort(who) => ["abort-", letter(who)].concat(),
             Action::Step(who) => ["step-", letter(who)].concat(),
             Action::Cross => "cross".to_owned(),
+            Action::EndDeadlock(who) => ["end-deadlock:", letter(who)].concat(),
         }
     }
 }
@@ -77,6 +82,32 @@ impl Locks {
         state.owners().map(|who| (start(who), Event::Step(who))).collect()
     }
 
+    pub(super) fn happen(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Self>) {
+        let mut engine = self.engine(state, cx);
+        match event {
+            Event::Step(who) => engine.step(who),
+            Event::Timer(who) => engine.ring(who),
+            Event::Allocator(who, kind, rows) => engine.allocate(who, kind, rows),
+            Event::NextRound => return self.begin_round(state, self.settings.workload, cx),
+        }
+        engine.resume();
+    }
+
+    pub(super) fn act(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
+        match action {
+            Action::Abort(who) | Action::EndDeadlock(who) => {
+                let mut engine = self.engine(state, cx);
+                engine.abort(who, Cause::Client);
+                engine.resume();
+            }
+            Action::Step(who) => {
+                cx.cancel(&Event::Step(who));
+                self.happen(state, Event::Step(who), cx);
+            }
+            Action::Cross => self.begin_round(state, Workload::Crossed, cx),
+        }
+    }
+
     fn begin_round(&self, state: &mut State, round: Workload, cx: &mut Cx<'_, Self>) {
         let totals = state.totals;
         *state = State { totals, ..State::new(&self.settings, round) };
@@ -85,6 +116,16 @@ impl Locks {
         cx.record(|now| state.timeline.0.began = now);
         cx.cancel_where(|_| true);
         self.first_events(state).into_iter().for_each(|(wait, event)| cx.after(wait, event));
+    }
+}
+
+/// The actions that choose the next step.
+fn steps(state: &State, out: &mut Vec<Action>) {
+    if state.round.has_rounds() {
+        let can_step =
+            |who: &Owner| !matches!(state.client(*who).phase, Phase::Waiting(_) | Phase::Done);
+        out.extend(state.owners().filter(can_step).map(Action::Step));
+        out.push(Action::Cross);
     }
 }
 
@@ -110,34 +151,29 @@ impl Model for Locks {
 
     fn start(&self) -> (State, Vec<(Span, Event)>) {
         let state = State::new(&self.settings, self.settings.workload);
+        if self.settings.by_hand {
+            return (State { by_hand: ByHand::new(Turns::default()), ..state }, Vec::new());
+        }
         let events = self.first_events(&state);
         (state, events)
     }
 
     fn on_event(&self, state: &mut State, event: Event, cx: &mut Cx<'_, Self>) {
-        let mut engine = self.engine(state, cx);
-        match event {
-            Event::Step(who) => engine.step(who),
-            Event::Timer(who) => engine.ring(who),
-            Event::Allocator(who, kind, rows) => engine.allocate(who, kind, rows),
-            Event::NextRound => return self.begin_round(state, self.settings.workload, cx),
+        let mut by_hand = std::mem::take(&mut state.by_hand);
+        match by_hand.get_mut() {
+            Some(turns) => turns.on_event(self, state, event, cx),
+            None => self.happen(state, event, cx),
         }
-        engine.resume();
+        state.by_hand = by_hand;
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
-        match action {
-            Action::Abort(who) => {
-                let mut engine = self.engine(state, cx);
-                engine.abort(who, Cause::Client);
-                engine.resume();
-            }
-            Action::Step(who) => {
-                cx.cancel(&Event::Step(who));
-                self.on_event(state, Event::Step(who), cx);
-            }
-            Action::Cross => self.begin_round(state, Workload::Crossed, cx),
+        let mut by_hand = std::mem::take(&mut state.by_hand);
+        match by_hand.get_mut() {
+            Some(turns) => turns.on_action(self, state, action, cx),
+            None => self.act(state, action, cx),
         }
+        state.by_hand = by_hand;
     }
 
     fn class(&self, event: &Event) -> Class {
@@ -153,19 +189,22 @@ impl Model for Locks {
                     .map(Action::Abort),
             );
         }
-    }
-
-    fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
-        if state.round.has_rounds() {
-            let can_step =
-                |who: &Owner| !matches!(state.client(*who).phase, Phase::Waiting(_) | Phase::Done);
-            out.extend(state.owners().filter(can_step).map(Action::Step));
-            out.push(Action::Cross);
+        if self.settings.by_hand {
+            steps(state, out);
         }
     }
 
+    fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
+        if !self.settings.by_hand {
+            return steps(state, out);
+        }
+        let youngest =
+            |cycle: Vec<Owner>| cycle.into_iter().max_by_key(|who| state.client(*who).birth);
+        out.extend(open_deadlock(state).and_then(youngest).map(Action::EndDeadlock));
+    }
+
     fn price(&self, action: &Action) -> Option<Budget> {
-        matches!(action, Action::Abort(_)).then_some(ABORTS)
+        (matches!(action, Action::Abort(_)) && !self.settings.by_hand).then_some(ABORTS)
     }
 
     fn name_event(&self, event: &Event) -> String {
@@ -190,6 +229,10 @@ impl Model for Locks {
     fn name_action(&self, action: &Action) -> String {
         match action {
             Action::Abort(who) => ["Abort ", &self.settings.name(*who)].concat(),
+            Action::EndDeadlock(who) => {
+                format!("Abort {} to end the deadlock", self.settings.name(*who))
+            }
+            Action::Step(who) if self.settings.by_hand => self.settings.name(*who) + "’s next step",
             Action::Step(who) => ["Take ", &self.settings.name(*who), "’s next step"].concat(),
             Action::Cross => "Ask for the rows in opposite orders".to_owned(),
         }

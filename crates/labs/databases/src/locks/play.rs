@@ -1,13 +1,13 @@
 //! The three steps of *Play*: step two transactions, cross their orders, and ask whether they can deadlock.
 
-use super::by_hand::{ByHand, can_cross};
+use super::by_hand::{can_cross, open_deadlock};
 use super::fact::{Cause, Fact, What};
 use super::model::{Action, Locks};
 use super::params::{Control, Deadlocks, Settings, Workload};
 use super::state::{Phase, State, deadlock};
 use crate::lock_table::Mode;
-use kernel::{Machine, Tone};
-use lab_kit::play::{AnyDriver, Extended, Outcome, Play, Script, Switch, extended};
+use kernel::{Machine, Model, Tone};
+use lab_kit::play::{Outcome, Play, Script, Switch, frame};
 
 pub const PLAY: Play = Play {
     preset: "by-hand",
@@ -22,7 +22,6 @@ pub const PLAY: Play = Play {
         "managers",
         "mistake",
     ],
-    driver: Some(AnyDriver::of::<Extended<ByHand>>()),
     buttons: &["step-a", "step-b"],
     switch: Some(Switch {
         param: "control",
@@ -32,7 +31,9 @@ pub const PLAY: Play = Play {
         ],
     }),
     outcome,
+    refusal,
     fault,
+    repair: "end-deadlock:",
     question: "deadlock",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -44,7 +45,7 @@ fn fault(script: &mut Script) -> Option<String> {
             .inject::<Locks>(|_, state| state.round.has_rounds().then_some(Action::Cross));
     }
     script.settle()?;
-    let (frame, _) = extended::<ByHand>(script.machine())?;
+    let frame = script.frame::<Locks>()?;
     let keeps_round = frame.step == 0 || can_cross(frame.state);
     script.act(&Action::Cross.text())?;
     Some(
@@ -53,14 +54,48 @@ fn fault(script: &mut Script) -> Option<String> {
     )
 }
 
+/// Why a transaction cannot take a step.
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let frame = frame::<Locks>(machine)?;
+    let (settings, state) = (&frame.model.settings, frame.state);
+    if !state.round.has_rounds() {
+        return Some(
+            "The transactions of this workload take their steps by themselves.".to_owned(),
+        );
+    }
+    let who = state.owners().find(|who| Action::Step(*who).text() == action)?;
+    if state.is_round_over() {
+        return Some(
+            "All transactions have committed. Press “Start again” for a new round.".to_owned(),
+        );
+    }
+    let (name, waits) = (settings.name(who), state.waits());
+    let why = match waits.iter().find(|wait| wait.who == who) {
+        _ if state.client(who).phase == Phase::Done => name + " has committed",
+        Some(wait) => format!("{name} waits for {}’s lock", settings.name(wait.on)),
+        None => name + " waits for a lock",
+    };
+    let can_step = |who: &_| frame.model.accepts(state, &Action::Step(*who));
+    let way_on = match state.owners().find(can_step) {
+        _ if open_deadlock(state).is_some() => "Abort a transaction to end the deadlock".to_owned(),
+        Some(other @ 2..) => {
+            format!("Press {}’s lane in the picture to take a step", settings.name(other))
+        }
+        Some(other) => format!("Take {}’s next step", settings.name(other)),
+        None => "Press “Start again” for a new round".to_owned(),
+    };
+    Some(format!("{why}. {way_on}."))
+}
+
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
-    let (frame, hand) = extended::<ByHand>(machine).filter(|it| it.0.step > 0)?;
+    let frame = frame::<Locks>(machine).filter(|it| it.step > 0)?;
+    let turns = frame.state.by_hand.get()?;
     let (settings, state) = (&frame.model.settings, frame.state);
     let latest = frame.recent.iter().filter(|told| told.step == frame.step);
     let facts = Vec::from_iter(latest.map(|told| &told.fact));
     let mut steps = Vec::from_iter(facts.iter().filter_map(|it| step(settings, it, &facts)));
     if steps.is_empty() {
-        steps.push(match hand.latest {
+        steps.push(match turns.latest {
             Some(who) => settings.name(who) + " takes a step that changes no row and no lock.",
             None => "The transactions use the rows in opposite orders.".to_owned(),
         });
@@ -101,9 +136,11 @@ fn result(settings: &Settings, state: &State, facts: &[&Fact]) -> Option<(Tone, 
         };
         return Some((Tone::Wait, text));
     }
-    let is_victim = |who| matches!(state.client(who).phase, Phase::RollingBack { .. });
-    if let Some(stuck) = stuck.filter(|_| !cycle.into_iter().flatten().any(is_victim)) {
-        return Some((Tone::Lost, stuck + " No lock manager ends it, so they wait for ever."));
+    if let Some(stuck) = stuck.filter(|_| open_deadlock(state).is_some()) {
+        return Some((
+            Tone::Lost,
+            stuck + " No lock manager ends it, so they wait until you abort one.",
+        ));
     }
     let last = facts.iter().find(|it| matches!(it.what, What::RoundEnded))?;
     let why = match (state.round, settings.fix()) {
@@ -163,7 +200,8 @@ fn step(settings: &Settings, fact: &Fact, all: &[&Fact]) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use crate::locks::Locks;
-    use lab_kit::presses::sentence;
+    use lab_kit::presses::{pressed, sentence};
+    use lab_kit::testing::entry;
 
     fn after(scene: &str, presses: &[&str]) -> String {
         sentence::<Locks>(scene, presses)
@@ -187,14 +225,40 @@ mod tests {
             ("by-hand", "finds the cycle, and aborts Bob"),
             ("by-hand&control=optimistic", "Bob fails validation"),
             ("by-hand&deadlocks=lock-order", "has prevented a deadlock"),
-            ("by-hand&mistake=ignore-deadlocks", "wait for ever"),
-            ("by-hand&mistake=local-graphs&managers=primary-copy", "wait for ever"),
+            ("by-hand&mistake=ignore-deadlocks", "until you abort one"),
+            ("by-hand&mistake=local-graphs&managers=primary-copy", "until you abort one"),
         ] {
             for presses in [&["break"][..], &["step-a", "break"], &["step-b", "break"]] {
                 let text = after(scene, presses);
                 assert!(text.contains(words), "{scene}: {text}");
             }
         }
+    }
+
+    #[test]
+    fn a_step_that_is_not_possible_says_how_to_go_on() {
+        let refusal = |presses: &[&str]| {
+            let (run, _) = pressed(entry::<Locks>(), "by-hand", presses);
+            super::refusal(run.machine(), "step-b").unwrap()
+        };
+        assert_eq!(
+            refusal(&["step-a", "step-b"]),
+            "Bob waits for Ann’s lock. Take Ann’s next step."
+        );
+        assert_eq!(refusal(&["step-b"; 3]), "Bob has committed. Take Ann’s next step.");
+        assert!(refusal(&[["step-a"; 3], ["step-b"; 3]].concat()).contains("“Start again”"));
+    }
+
+    #[test]
+    fn a_deadlock_that_no_lock_manager_ends_has_a_repair() {
+        let repair = |scene, presses: &[&str]| {
+            let (run, _) = pressed(entry::<Locks>(), scene, presses);
+            entry::<Locks>().repair(run.machine()).map(|offer| offer.label)
+        };
+        let ignored = "by-hand&mistake=ignore-deadlocks";
+        assert_eq!(repair(ignored, &["break"]).unwrap(), "Abort Bob to end the deadlock");
+        assert_eq!(repair(ignored, &["break", "end-deadlock:b"]), None);
+        assert_eq!(repair("by-hand", &["break"]), None);
     }
 
     #[test]

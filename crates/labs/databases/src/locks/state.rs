@@ -1,5 +1,6 @@
 //! The state, and the events that move it.
 
+use super::by_hand::Turns;
 use super::fact::Effort;
 use super::machines::{Job, Machines};
 use super::observer::Observer;
@@ -8,6 +9,7 @@ use super::workload::{Plan, Row};
 use crate::lock_table::{Item, LockTable, Owner};
 use crate::versions::{Stamp, Versions};
 use kernel::{Aside, Span, Time};
+use lab_kit::play::ByHand;
 use std::collections::VecDeque;
 
 /// The number of sites, where there are several. An item of the lock table is a row at one site's lock manager.
@@ -35,6 +37,7 @@ pub struct State {
     pub totals: Aside<Totals>,
     #[cfg(feature = "view")]
     pub timeline: Aside<super::timeline::Timeline>,
+    pub by_hand: ByHand<Turns>,
 }
 
 /// Counts over all rounds.
@@ -148,6 +151,7 @@ impl State {
             totals: Aside::default(),
             #[cfg(feature = "view")]
             timeline: Aside::default(),
+            by_hand: ByHand::default(),
         }
     }
 

@@ -1,5 +1,6 @@
 //! What a user does, and what a search pays for it.
 
+use super::by_hand::Payment;
 use super::disk::Fate;
 use kernel::{Allowance, Budget};
 
@@ -30,12 +31,15 @@ pub enum Action {
     FailFsync,
     /// The database writes the page of this account now, as it does when its memory is full.
     Write(u8),
+    /// The user's own transfer, in a run by hand.
+    Pay(Payment),
 }
 
 impl Action {
     /// Its text in a link, and on its button.
-    pub fn words(self) -> (&'static str, &'static str) {
-        match self {
+    pub fn words(self) -> (String, String) {
+        let (text, label) = match self {
+            Action::Pay(payment) => return (payment.text(), payment.label()),
             Action::Cut(Fate::Chance) => ("cut", "Pull the plug"),
             Action::Cut(Fate::Lose) => ("cut-lose", "Pull the plug: no unsynced write survives"),
             Action::Cut(Fate::Keep) => ("cut-keep", "Pull the plug: each unsynced write survives"),
@@ -48,14 +52,15 @@ impl Action {
             Action::FailFsync => ("fail-fsync", "Fail the next fsync of the pages"),
             Action::Write(0) => ("write-ann", "Write Ann’s page now"),
             Action::Write(_) => ("write-bob", "Write Bob’s page now"),
-        }
+        };
+        (text.to_owned(), label.to_owned())
     }
 
     /// The budget that it spends.
     pub fn price(self) -> Option<Budget> {
         Some(match self {
             Action::Cut(_) => CUTS,
-            Action::Restart => return None,
+            Action::Restart | Action::Pay(_) => return None,
             Action::Read => READS,
             Action::Overdraw => OVERDRAFTS,
             Action::Checkpoint => CHECKPOINTS,

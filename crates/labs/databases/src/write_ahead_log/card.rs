@@ -237,7 +237,11 @@ impl Lab for WriteAheadLog {
     };
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
-        Ok(WriteAheadLog { settings: Settings::try_read(params)? })
+        let mut settings = Settings::try_read(params)?;
+        if settings.by_hand {
+            settings.transfers = 0;
+        }
+        Ok(WriteAheadLog { settings })
     }
 
     fn speed(&self) -> Option<f64> {

@@ -102,11 +102,12 @@ impl<M: Host> Database<'_, '_, M> {
     /// Takes a transfer's amount from its account, unless the constraint refuses that, and plans the rest.
     pub fn begin(&mut self, transfer: Transfer, is_usual: bool) {
         let State { memory, observer, disk, history, .. } = &mut *self.state;
-        history.0.transfer = Some(transfer);
         let is_covered = memory.pages[usize::from(transfer.from)].balance >= transfer.amount;
         if !is_covered && self.settings.mistake != Mistake::NoConstraint {
+            history.0.refused = Some(transfer);
             return self.cx.tell(Fact::Refused(transfer));
         }
+        (history.0.transfer, history.0.refused) = (Some(transfer), None);
         observer.begun += 1;
         observer.has_other_amounts |= !is_usual;
         memory.unconfirmed += 1;

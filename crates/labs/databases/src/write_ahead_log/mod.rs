@@ -9,6 +9,7 @@
 
 // The algorithm.
 mod action;
+mod by_hand;
 mod database;
 mod disk;
 mod fact;
@@ -22,7 +23,6 @@ mod recovery;
 mod state;
 
 // The teaching.
-mod by_hand;
 mod card;
 mod metrics;
 mod play;

@@ -1,6 +1,7 @@
 //! The model: it hands each event and action to the database.
 
 use super::action::{Action, BUDGETS, CUTS};
+use super::by_hand::{Client, Payment, end_step};
 use super::database::{Database, STEP};
 use super::disk::Fate;
 use super::fact::Fact;
@@ -10,6 +11,7 @@ use super::properties::laws;
 use super::recovery::OUTAGES;
 use super::state::{Event, Job, Phase, State};
 use kernel::{Allowance, Budget, Class, Cx, Figure, Law, Metric, Model, Said, Search, Span};
+use lab_kit::play::ByHand;
 
 /// A database with two accounts, its disk, and its clients.
 #[derive(Clone, Debug)]
@@ -46,6 +48,49 @@ fn step(database: &mut Database<'_, '_, WriteAheadLog>) {
     }
 }
 
+/// The power cuts whose result the user chooses, and the restart.
+fn chosen_cuts(state: &State, out: &mut Vec<Action>) {
+    out.extend([Fate::Lose, Fate::Keep, Fate::Tear, Fate::Gap].map(Action::Cut));
+    if state.phase == Phase::Off {
+        out.extend([Action::Cut(Fate::Chance), Action::Restart]);
+    }
+}
+
+impl WriteAheadLog {
+    fn searched_actions(&self, state: &State, out: &mut Vec<Action>) {
+        if state.phase != Phase::Off {
+            out.push(Action::Cut(Fate::Chance));
+        }
+        if state.phase != Phase::Open || state.observer.has_stopped {
+            return;
+        }
+        let (memory, has_log) = (&state.memory, self.settings.log);
+        let can_write = |account: u8| {
+            has_log
+                && memory.is_dirty[usize::from(account)]
+                && !memory.jobs.contains(&Job::WritePage(account))
+        };
+        let offers = [
+            (Action::Read, !memory.has_reader),
+            // By hand, a large amount overdraws an account.
+            (Action::Overdraw, !memory.has_overdraft && !self.settings.by_hand),
+            (Action::Checkpoint, has_log && memory.extra_checkpoint.is_none()),
+            (Action::FailFsync, !state.disk.will_fail),
+            (Action::Write(0), can_write(0)),
+            (Action::Write(1), can_write(1)),
+        ];
+        out.extend(offers.into_iter().filter(|it| it.1).map(|it| it.0));
+    }
+
+    /// All actions without a free argument.
+    fn menu(&self, state: &State) -> Vec<Action> {
+        let mut menu = Vec::new();
+        self.searched_actions(state, &mut menu);
+        chosen_cuts(state, &mut menu);
+        menu
+    }
+}
+
 impl Model for WriteAheadLog {
     type State = State;
     type Event = Event;
@@ -63,6 +108,9 @@ impl Model for WriteAheadLog {
 
     fn start(&self) -> (State, Vec<(Span, Event)>) {
         let mut state = State::default();
+        if self.settings.by_hand {
+            return (State { by_hand: ByHand::new(Client::default()), ..state }, Vec::new());
+        }
         state.memory.jobs.push(Job::Debit);
         (state, vec![(STEP, Event::Step)])
     }
@@ -79,6 +127,7 @@ impl Model for WriteAheadLog {
             Event::Outage => {}
         }
         database.go_on();
+        end_step(state, cx, |client, state, cx| client.send(self, state, cx));
     }
 
     fn class(&self, event: &Event) -> Class {
@@ -86,39 +135,38 @@ impl Model for WriteAheadLog {
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
-        if state.phase != Phase::Off {
-            out.push(Action::Cut(Fate::Chance));
+        self.searched_actions(state, out);
+        if self.settings.by_hand {
+            chosen_cuts(state, out);
         }
-        if state.phase != Phase::Open || state.observer.has_stopped {
-            return;
-        }
-        let (memory, has_log) = (&state.memory, self.settings.log);
-        let can_write = |account: u8| {
-            has_log
-                && memory.is_dirty[usize::from(account)]
-                && !memory.jobs.contains(&Job::WritePage(account))
-        };
-        let offers = [
-            (Action::Read, !memory.has_reader),
-            (Action::Overdraw, !memory.has_overdraft),
-            (Action::Checkpoint, has_log && memory.extra_checkpoint.is_none()),
-            (Action::FailFsync, !state.disk.will_fail),
-            (Action::Write(0), can_write(0)),
-            (Action::Write(1), can_write(1)),
-        ];
-        out.extend(offers.into_iter().filter(|it| it.1).map(|it| it.0));
     }
 
     fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
-        out.extend([Fate::Lose, Fate::Keep, Fate::Tear, Fate::Gap].map(Action::Cut));
-        if state.phase == Phase::Off {
-            out.extend([Action::Cut(Fate::Chance), Action::Restart]);
+        if !self.settings.by_hand {
+            chosen_cuts(state, out);
         }
+    }
+
+    fn accepts(&self, state: &State, action: &Action) -> bool {
+        match action {
+            Action::Pay(_) => self.settings.by_hand,
+            _ => self.menu(state).contains(action),
+        }
+    }
+
+    fn read_action(&self, state: &State, text: &str) -> Option<Action> {
+        let listed = || self.menu(state).into_iter().find(|action| action.words().0 == text);
+        Payment::read(text).map(Action::Pay).or_else(listed)
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
         let mut database = Database { settings: &self.settings, state, cx };
         match action {
+            Action::Pay(payment) => {
+                return end_step(state, cx, |client, state, cx| {
+                    client.pay(self, state, payment, cx)
+                });
+            }
             Action::Cut(fate) => database.cut(fate),
             Action::Restart => database.restart(),
             Action::Read => database.read(),
@@ -137,14 +185,15 @@ impl Model for WriteAheadLog {
             }
         }
         database.go_on();
+        end_step(state, cx, |_, _, _| {});
     }
 
     fn price(&self, action: &Action) -> Option<Budget> {
-        action.price()
+        action.price().filter(|_| !self.settings.by_hand)
     }
 
     fn is_random_fault(&self, action: &Action) -> bool {
-        matches!(action, Action::Cut(_))
+        matches!(action, Action::Cut(_)) && !self.settings.by_hand
     }
 
     fn calm(&self, state: &State) -> bool {
@@ -167,11 +216,11 @@ impl Model for WriteAheadLog {
     }
 
     fn name_action(&self, action: &Action) -> String {
-        action.words().1.to_owned()
+        action.words().1
     }
 
     fn write_action(&self, action: &Action) -> String {
-        action.words().0.to_owned()
+        action.words().0
     }
 
     fn figures(&self, state: &State) -> Vec<Figure> {

@@ -1,7 +1,7 @@
 //! The three steps of *Play*: transfer an amount, pull the plug, and ask whether a power cut can lose a commit.
 
 use super::action::Action;
-use super::by_hand::{AMOUNT_MAX, ByHand, Payment, is_sound};
+use super::by_hand::{AMOUNT_MAX, Payment, is_sound};
 use super::disk::Fate;
 use super::fact::{Fact, Replay};
 use super::model::WriteAheadLog;
@@ -11,9 +11,7 @@ use super::params::{Drive, Fsync};
 use super::state::Phase;
 use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::counted;
-use lab_kit::play::{
-    AnyDriver, Extended, Extension, Field, Outcome, Play, Script, Switch, Typed, extended, facts,
-};
+use lab_kit::play::{Field, Outcome, Play, Script, Switch, Typed, facts, frame};
 
 const EXAMPLE: Payment = Payment { from: 0, amount: 10 };
 
@@ -30,7 +28,6 @@ pub const PLAY: Play = Play {
         "torn-pages",
         "page-images",
     ],
-    driver: Some(AnyDriver::of::<Extended<ByHand>>()),
     fields: &[Field {
         label: "Amount",
         example: "10",
@@ -39,6 +36,7 @@ pub const PLAY: Play = Play {
     }],
     switch: Some(Switch { param: "log", values: [(1, "With a log"), (0, "Without a log")] }),
     outcome,
+    refusal,
     fault,
     question: "durable",
     tested: super::story::TESTED,
@@ -47,9 +45,7 @@ pub const PLAY: Play = Play {
 
 fn pay(from: u8, amount: &str) -> Result<String, String> {
     let payment = Payment::of(from, amount.trim());
-    payment
-        .map(|it| ByHand::write(&it))
-        .ok_or(format!("Type a whole amount from 1 to {AMOUNT_MAX}."))
+    payment.map(Payment::text).ok_or(format!("Type a whole amount from 1 to {AMOUNT_MAX}."))
 }
 
 /// The power fails while the stored pages lack a confirmed transfer. Without a log, it fails between the two pages.
@@ -58,46 +54,65 @@ fn fault(script: &mut Script) -> Option<String> {
         return script.inject::<WriteAheadLog>(|_, _| Some(Action::Cut(Fate::Chance)));
     }
     script.settle()?;
-    let (frame, _) = extended::<ByHand>(script.machine()).filter(|it| is_sound(it.0.state))?;
+    let frame = script.frame::<WriteAheadLog>().filter(|it| is_sound(it.state))?;
     let (settings, memory) = (&frame.model.settings, &frame.state.memory);
     let cut = Action::Cut(Fate::Lose).words().0;
     if settings.fsync != Fsync::Later && memory.is_dirty == [true; 2] {
-        script.act(cut)?;
+        script.act(&cut)?;
         return Some("Pull the plug".to_owned());
     }
     let covers = |it: &Payment| memory.pages[usize::from(it.from)].balance >= it.amount;
     let latest =
         frame.state.history.0.transfer.map(|it| Payment { from: it.from, amount: it.amount });
-    let payment =
-        latest.into_iter().chain([EXAMPLE, Payment { from: 1, ..EXAMPLE }]).find(covers)?;
+    let typed = script.typed().and_then(|amount| Payment::of(0, amount.trim()));
+    let examples = [EXAMPLE, Payment { from: 1, ..EXAMPLE }];
+    let payment = typed.into_iter().chain(latest).chain(examples).find(covers)?;
     let (has_log, Payment { from, amount }) = (settings.log, payment);
-    script.act(&ByHand::write(&payment))?;
-    script.until::<Extended<ByHand>>(|frame| {
-        let memory = &frame.state.0.memory;
+    script.act(&payment.text())?;
+    script.until::<WriteAheadLog>(|frame| {
+        let memory = &frame.state.memory;
         memory.unconfirmed == 0 || !has_log && memory.is_dirty[usize::from(1 - from)]
     })?;
-    script.act(cut)?;
+    script.act(&cut)?;
+    let back = if from == 0 { "" } else { " back" };
     Some(match has_log {
-        true => format!("Transfer {amount}, then pull the plug"),
-        false => format!("Pull the plug during a transfer of {amount}"),
+        true => format!("Transfer {amount}{back}, then pull the plug"),
+        false => format!("Pull the plug during a transfer{back} of {amount}"),
     })
 }
 
+/// A transfer is always taken. The other actions need an open database, and a reason to act.
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let frame = frame::<WriteAheadLog>(machine)?;
+    let why = match action {
+        _ if !is_sound(frame.state) => "The accounts are damaged. Press “Start again”.",
+        "checkpoint" | "write-ann" | "write-bob" if !frame.model.settings.log => {
+            "Without a log, the database writes each changed page at once."
+        }
+        "write-ann" | "write-bob" => "The page has no change to write. Transfer an amount first.",
+        _ => return None,
+    };
+    Some(why.to_owned())
+}
+
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
-    let (frame, client) = extended::<ByHand>(machine)?;
+    let frame = frame::<WriteAheadLog>(machine)?;
+    let client = frame.state.by_hand.get()?;
     let outcome = if !frame.event_queue.is_empty() {
         Outcome::pending(&under_way(&frame))
     } else if let Some(Payment { amount, .. }) = client.unsent {
         let text = format!(
             "Your transfer of {amount} is not sent, because the accounts are damaged. \
-             Choose the preset to start again."
+             Press “Start again”."
         );
         return Some(Outcome::new(Tone::Lost, &text));
     } else {
         let (tone, text) = result(&frame)?;
         Outcome::new(tone, &text)
     };
-    let mark = frame.state.history.0.transfer.map(|it| format!("Transfer {}:", it.number));
+    let history = &frame.state.history.0;
+    let begun = history.transfer.map(|it| format!("Transfer {}:", it.number));
+    let mark = history.refused.map(|_| "Refused:".to_owned()).or(begun);
     Some(Outcome { mark, ..outcome })
 }
 
@@ -128,9 +143,8 @@ fn result(frame: &Frame<'_, WriteAheadLog>) -> Option<(Tone, String)> {
             Some((Tone::Wait, text))
         }
         Fact::Opened(audit) => Some(recovered(frame, audit)),
-        Fact::Failed(_) | Fact::Read(_) | Fact::ErrorArmed | Fact::CheckpointSkipped => {
-            Some(said(fact))
-        }
+        Fact::Failed(_) => Some((Tone::Lost, said(fact).1 + " Press “Start again”.")),
+        Fact::Read(_) | Fact::ErrorArmed | Fact::CheckpointSkipped => Some(said(fact)),
         Fact::Locked | Fact::Evicting(_) => facts(frame).next().map(said),
         _ => None,
     })
@@ -166,15 +180,23 @@ fn confirmed(
 fn recovered(frame: &Frame<'_, WriteAheadLog>, audit: Audit) -> (Tone, String) {
     let (settings, [ann, bob]) = (&frame.model.settings, audit.balances);
     let is_opened = |fact: &&Fact| matches!(fact, Fact::Opened(_));
-    let before =
-        facts(frame).skip_while(|it| !is_opened(it)).skip(1).take_while(|it| !is_opened(it));
-    let (mut transfer, mut is_confirmed, mut is_redone) = (None, false, false);
-    for fact in before {
+    let (mut transfer, mut is_confirmed, mut is_redone) =
+        (frame.state.history.0.transfer, false, false);
+    let mut trigger = "";
+    // A long recovery is all that the frame still has.
+    for fact in facts(frame).skip_while(|it| !is_opened(it)).skip(1) {
         match *fact {
+            Fact::SyncFailed { is_ignored: false } => {
+                trigger = "An fsync failed, so the database crashed on purpose. "
+            }
+            Fact::Cut { .. } if !trigger.is_empty() => {
+                trigger = "An fsync failed during recovery, so recovery began again. "
+            }
             Fact::Confirmed { .. } => is_confirmed = true,
             Fact::Replayed { how: Replay::Redone | Replay::Repaired, .. } => is_redone = true,
-            Fact::Debited(it) => {
-                transfer = Some(it);
+            Fact::Debited(_) => break,
+            Fact::Opened(_) => {
+                transfer = None;
                 break;
             }
             _ => {}
@@ -204,6 +226,10 @@ fn recovered(frame: &Frame<'_, WriteAheadLog>, audit: Audit) -> (Tone, String) {
                 counted(audit.lost as u32, "confirmed transfer")
             )
         }
+        None if trigger.is_empty() => format!(
+            "Power cut {} lost nothing, because no new transfer had begun",
+            frame.state.history.0.cuts
+        ),
         None => "The crash lost nothing, because no new transfer had begun".to_owned(),
         Some(false) => {
             format!("The crash came before the disk had all of {yours}, so none of it counts")
@@ -215,13 +241,15 @@ fn recovered(frame: &Frame<'_, WriteAheadLog>, audit: Audit) -> (Tone, String) {
         }
         Some(true) => format!("{yours} survived the crash, because the disk had both pages"),
     };
-    (Fact::Opened(audit).say().tone, format!("{text}. Ann has {ann}, and Bob {bob}."))
+    let text = Outcome::new(Tone::Plain, &text).text;
+    (Fact::Opened(audit).say().tone, format!("{trigger}{text}. Ann has {ann}, and Bob {bob}."))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lab_kit::presses::sentence;
+    use lab_kit::presses::{pressed, sentence};
+    use lab_kit::testing::entry;
 
     fn after(scene: &str, presses: &[&str]) -> String {
         sentence::<WriteAheadLog>(scene, presses)
@@ -250,6 +278,37 @@ mod tests {
         ] {
             assert!(after(scene, &["break"]).contains(harm), "{scene}");
         }
+    }
+
+    #[test]
+    fn picture_and_sentence_name_the_same_transfer() {
+        let after = |presses: &[&str]| {
+            let (run, text) = pressed(entry::<WriteAheadLog>(), "by-hand", presses);
+            let history = &frame::<WriteAheadLog>(run.machine()).unwrap().state.history.0;
+            let shown = history.refused.or(history.transfer).unwrap();
+            assert!(text.contains(&format!("transfer of {} ", shown.amount)), "{text}");
+            outcome(run.machine()).unwrap().mark.unwrap()
+        };
+        let presses = ["ann-pays:37", "bob-pays:7", "ann-pays:500", "break"];
+        assert_eq!([after(&presses[..3]), after(&presses)], ["Refused:", "Transfer 2:"]);
+    }
+
+    #[test]
+    fn the_fault_names_amount_and_direction_of_its_transfer() {
+        let entry = entry::<WriteAheadLog>();
+        let (run, _) = pressed(entry, "by-hand", &["ann-pays:100", "break"]);
+        assert_eq!(
+            entry.fault(run.machine()).unwrap().label,
+            "Transfer 10 back, then pull the plug"
+        );
+        let typed = entry.fault_with(entry.run("by-hand").unwrap().machine(), Some("42"));
+        assert_eq!(typed.unwrap().label, "Transfer 42, then pull the plug");
+    }
+
+    #[test]
+    fn a_long_recovery_still_names_the_latest_transfer() {
+        let presses = [["ann-pays:3", "bob-pays:3"].repeat(50), vec!["break"]].concat();
+        assert!(after("by-hand", &presses).contains("your transfer of 3 survived"));
     }
 
     #[test]

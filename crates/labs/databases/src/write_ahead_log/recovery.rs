@@ -30,7 +30,7 @@ impl<M: Host> Database<'_, '_, M> {
             });
         }
         disk.cut(self.settings, fate, &mut |bound| self.cx.choose(SURVIVORS, bound));
-        (*phase, *memory) = (Phase::Off, Memory::default());
+        (*phase, *memory, history.0.refused) = (Phase::Off, Memory::default(), None);
         self.cx.cancel_where(|_| true);
         self.cx.after(DOWNTIME, Event::Restart);
     }

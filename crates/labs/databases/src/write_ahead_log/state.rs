@@ -1,11 +1,13 @@
 //! The state: memory, disk and clients.
 
+use super::by_hand::Client;
 use super::disk::{Disk, File};
 use super::fact::Damage;
 use super::log::Log;
 use super::observer::Observer;
 use super::page::{Page, Transfer};
 use kernel::Aside;
+use lab_kit::play::ByHand;
 
 /// What happens by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -101,6 +103,8 @@ pub struct History {
     pub longest_redo: u32,
     /// The latest transfer that was begun.
     pub transfer: Option<Transfer>,
+    /// A later one that the constraint refused, until the next transfer or crash.
+    pub refused: Option<Transfer>,
     /// The moment before the last power cut, until the next transfer begins.
     pub before: Option<Box<Before>>,
 }
@@ -113,4 +117,5 @@ pub struct State {
     pub disk: Disk,
     pub observer: Observer,
     pub history: Aside<History>,
+    pub by_hand: ByHand<Client>,
 }

@@ -3,7 +3,7 @@
 use super::super::action::Action;
 use super::super::disk::{Fate, File};
 use super::super::fact::{Fact, Replay};
-use super::super::page::name;
+use super::super::page::{Transfer, name};
 use super::super::params::Drive;
 use super::super::state::{Event, Phase};
 use super::Picture;
@@ -20,18 +20,16 @@ impl Picture<'_> {
     /// The latest transfer, and what the clients were promised.
     pub fn clients(&self) -> Tag {
         let (history, canvas) = (&self.state.history.0, self.layout.canvas);
-        let transfer = history.transfer.map_or("Ann and Bob have 200 together".to_owned(), |it| {
-            format!(
-                "Transfer {}: {} pays {} {}",
-                it.number,
-                name(it.from),
-                name(it.to()),
-                it.amount
-            )
-        });
+        let pays = |it: Transfer| format!("{} pays {} {}", name(it.from), name(it.to()), it.amount);
+        let (transfer, colour) = match (history.refused, history.transfer) {
+            (Some(it), _) => (format!("Refused: {}", pays(it)), Colour::Wait),
+            (_, Some(it)) => (format!("Transfer {}: {}", it.number, pays(it)), Colour::Ink),
+            _ => ("Ann and Bob have 200 together".to_owned(), Colour::Ink),
+        };
         let (x, [first, second]) = canvas.pick((54.0, [19.0, 44.0]), (2.0, [12.0, 34.0]));
         let (large, normal) = canvas.pick((Size::Large, Size::Normal), (Size::Normal, Size::Small));
-        let transfer = label(Place::new(x, first), transfer).start().bold().size(large);
+        let transfer =
+            label(Place::new(x, first), transfer).start().bold().size(large).colour(colour);
         let confirmed = label(Place::new(x, second), format!("✓ {} confirmed", history.commits));
         let confirmed = confirmed.start().bold().size(normal);
         let beside = Place::new(x + confirmed.width() + 8.0, second);
