@@ -1,6 +1,8 @@
 // A real WebSocket from the page: what crosses is shown with its size, a lost connection is called
 // again, a farewell is told in words, and whatever is in the way is said in place.
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:net";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
@@ -92,6 +94,26 @@ test("a lost connection is called again until it is there, or given up", async (
   wire.pullOut();
   await button(page, "Stop trying").click();
   await button(page, "Connect").and(page.locator(":enabled")).waitFor();
+  await close();
+});
+
+test("a server that never answers can be cancelled, and times out", async (t) => {
+  const sockets = new Set();
+  const silent = createServer((socket) => sockets.add(socket.on("error", () => {}).resume()));
+  await once(silent.listen(0, "127.0.0.1"), "listening");
+  t.after(() => {
+    for (const socket of sockets) socket.destroy();
+    silent.close();
+  });
+  const { page, close } = await newTab();
+  await openPanel(page);
+  await field(page, "Address").fill(`ws://127.0.0.1:${silent.address().port}/`);
+  await button(page, "Connect").click();
+  await said(page, /^◷ Connecting/);
+  await button(page, "Cancel").click();
+  await said(page, /^○ Not connected/);
+  await button(page, "Connect").click();
+  await said(page, /^✕ Timeout: .* within 10 s/);
   await close();
 });
 

@@ -25,7 +25,7 @@ pub enum Action {
 }
 
 /// The most messages of one person that may wait for an acknowledgement.
-const PENDING: usize = 4;
+pub(super) const PENDING: usize = 4;
 
 impl Chat {
     /// Whether this can be done now.

@@ -1,6 +1,6 @@
 //! The three steps of *Play*: send a message, crash its server, and ask whether a crash can lose one.
 
-use super::action::Action;
+use super::action::{Action, PENDING};
 use super::fact::Fact;
 use super::model::Chat;
 use super::state::{Name, State};
@@ -14,7 +14,9 @@ pub const PLAY: Play = Play {
     param: "after-a-cut",
     buttons: &["say 1", "say 2"],
     outcome,
+    refusal,
     fault,
+    repair: "mend |restart |quicken ",
     question: "lost",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -54,6 +56,25 @@ fn is_fault_or_repair(fact: &Fact) -> bool {
     )
 }
 
+/// Points at the button that repairs a server, where one is down or partitioned.
+fn repair_advice(frame: &Frame<'_, Chat>) -> Option<String> {
+    let repairs = [Action::Mend, Action::Restart].into_iter();
+    let mut repairs = repairs.flat_map(|repair| frame.state.server_numbers().map(repair));
+    let repair = repairs.find(|it| frame.model.is_enabled(frame.state, *it))?;
+    Some(format!("Press “{}”.", words::name_action(repair)))
+}
+
+fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
+    let frame = frame::<Chat>(machine)?;
+    let who = frame.state.everybody().find(|who| Action::Say(*who).write() == action)?;
+    let way_on =
+        repair_advice(&frame).unwrap_or_else(|| "Wait for one, or press “Start again”.".to_owned());
+    Some(format!(
+        "{}’s client keeps at most {PENDING} messages that have no acknowledgement. {way_on}",
+        person(who)
+    ))
+}
+
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<Chat>(machine)?;
     let name = latest_message(&frame);
@@ -61,16 +82,28 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         Fact::Said(it) | Fact::Heard { name: it, .. } | Fact::Acknowledged(it) => Some(it) == name,
         _ => false,
     };
-    // A crash cuts connections in the same step, and is the cause.
-    let later = Vec::from_iter(
-        facts(&frame).take_while(|fact| !concerns_it(fact)).filter(|it| is_fault_or_repair(it)),
-    );
-    let change = later.iter().find(|fact| !matches!(fact, Fact::Cut(_))).or(later.first());
+    let change =
+        facts(&frame).take_while(|fact| !concerns_it(fact)).find(|it| is_fault_or_repair(it));
     match (name, change) {
         (Some(name), change) if change.is_none() || !lacking(frame.state, name).is_empty() => {
-            Some(of_message(&frame, name).marking(text(name)))
+            let outcome = of_message(&frame, name).marking(text(name));
+            // The message's own sentence names a crash.
+            Some(match change.filter(|fact| !matches!(fact, Fact::Crashed(_))) {
+                Some(change) => Outcome {
+                    text: Outcome::of_change(&words::say(change), &outcome.text).text,
+                    ..outcome
+                },
+                None => outcome,
+            })
         }
-        (_, change) => Some(Outcome::of_change(&words::say(change?), "Send a message.")),
+        (_, change) => {
+            let is_down = !frame.state.servers.iter().any(|it| it.is_up());
+            let advice = repair_advice(&frame).filter(|_| is_down);
+            Some(Outcome::of_change(
+                &words::say(change?),
+                advice.as_deref().unwrap_or("Send a message."),
+            ))
+        }
     }
 }
 
@@ -109,6 +142,7 @@ fn of_message(frame: &Frame<'_, Chat>, name: Name) -> Outcome {
     let (lacking, all) =
         (lacking(state, name), Vec::from_iter(readers(state, name).map(|(reader, _)| reader)));
     let readers = if all.is_empty() { "The room".to_owned() } else { list(&all) };
+    let advice = repair_advice(frame).map(|it| format!(" {it}")).unwrap_or_default();
     let (tone, result) = if let Some(reader) = double {
         (
             Tone::Lost,
@@ -124,14 +158,20 @@ fn of_message(frame: &Frame<'_, Chat>, name: Name) -> Outcome {
             ),
         )
     } else if !state.log(name.0).holds(name) {
-        let why = if state.servers.iter().any(|it| it.is_up()) {
+        let link = state.person(name.0).link.as_ref();
+        let why = if link.is_some_and(|link| !state.server(link.server).is_linked) {
+            "its server cannot reach the log"
+        } else if state.servers.iter().any(|it| it.is_up()) {
             "it is not stored"
         } else {
             "no server is up"
         };
-        (Tone::Wait, format!("Nobody has received {it}, because {why}."))
+        (Tone::Wait, format!("Nobody has received {it}, because {why}.{advice}"))
     } else if !lacking.is_empty() {
-        (Tone::Wait, format!("The log has {it}, but it has not reached {}.", list(&lacking)))
+        (
+            Tone::Wait,
+            format!("The log has {it}, but it has not reached {}.{advice}", list(&lacking)),
+        )
     } else if has(&Fact::SaidAgain(name)) {
         let is_recognised =
             since.clone().any(|fact| matches!(fact, Fact::Recognised(_, it) if *it == name));
@@ -153,4 +193,32 @@ fn of_message(frame: &Frame<'_, Chat>, name: Name) -> Outcome {
         )
     };
     Outcome::new(tone, &(cause + &result))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use lab_kit::presses::pressed;
+    use lab_kit::testing::entry;
+
+    #[test]
+    fn the_sentence_names_the_latest_fault() {
+        let after = |presses: &[&str]| pressed(entry::<Chat>(), "send", presses).1;
+        assert!(after(&["part 2", "mend 2", "cut 1"]).starts_with("Ada is disconnected."));
+        assert!(
+            after(&["part 1", "say 1", "slow 2"])
+                .starts_with("Bob reads slowly. Nobody has received")
+        );
+    }
+
+    #[test]
+    fn without_a_server_sentence_and_refusal_point_at_the_restart() {
+        let entry = entry::<Chat>();
+        let (run, text) =
+            pressed(entry, "send&servers=1", &["crash 1", "say 1", "say 1", "say 1", "say 1"]);
+        let advice = format!("Press “{}”.", entry.repair(run.machine()).unwrap().label);
+        let why = refusal(run.machine(), "say 1").unwrap();
+        assert!(text.ends_with(&advice), "{text}");
+        assert!(why.contains("at most 4 messages") && why.ends_with(&advice), "{why}");
+    }
 }

@@ -4,6 +4,7 @@ use super::messages::{Audience, Message, Node, Outcome, Person, Request, Respons
 use super::policy::Refusal;
 use super::scopes::{Scope, Scopes, Status};
 use kernel::{Sense, Span, Tone};
+use std::rc::Rc;
 
 /// The true history of a secret in a request. No site reads it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -81,6 +82,30 @@ pub enum Fact {
     Consented(Option<Scopes>),
     /// Photos asks the API of Accounts for the data of a scope.
     Called(Scope, Status),
+}
+
+/// A fact in the log. It keeps the name of its own login, because a later login can have another.
+#[derive(Clone, Debug)]
+pub struct Logged {
+    pub fact: Fact,
+    /// The name of a user who takes Alice's part.
+    pub user: Option<Rc<str>>,
+}
+
+/// Begins a text that has its user's name already. It is invisible, and [`as_user`] removes it.
+const NAMED: char = '\u{2060}';
+
+/// A text with a user's name in the place of Alice's.
+pub fn as_user(text: &str, user: &str) -> String {
+    text.strip_prefix(NAMED).map_or_else(|| text.replace(Person::Alice.name(), user), str::to_owned)
+}
+
+impl Logged {
+    pub fn words(&self) -> String {
+        let words = self.fact.words();
+        let Some(user) = &self.user else { return words };
+        format!("{NAMED}{}", as_user(&words.replace("her password", "the password"), user))
+    }
 }
 
 impl Origin {

@@ -1,6 +1,6 @@
 //! The model: it hands each event and action to the rules of the chosen login.
 
-use super::fact::Fact;
+use super::fact::{Fact, Logged};
 use super::messages::{Action, Event, Node};
 use super::params::Login;
 use super::state::State;
@@ -12,7 +12,7 @@ impl Model for Login {
     type State = State;
     type Event = Event;
     type Action = Action;
-    type Fact = Fact;
+    type Fact = Logged;
 
     const LAWS: &'static [Law<Self>] = properties::LAWS;
     const MESSAGES: bool = false;
@@ -21,7 +21,7 @@ impl Model for Login {
             key: "life_left",
             label: "Lifetime left in a logged token",
             unit: "s",
-            fold: Fold::Spans(|fact| {
+            fold: Fold::Spans(|Logged { fact, .. }| {
                 if let Fact::Expired { mean_left, .. } = fact { *mean_left } else { None }
             }),
         },
@@ -29,7 +29,7 @@ impl Model for Login {
             key: "tokens",
             label: "Tokens issued",
             unit: "",
-            fold: Fold::Count(|fact| {
+            fold: Fold::Count(|Logged { fact, .. }| {
                 matches!(fact, Fact::Signed(_) | Fact::CodeChecked { outcome: Ok(_), .. }).into()
             }),
         },
@@ -105,8 +105,12 @@ impl Model for Login {
         ]
     }
 
-    fn nodes(&self, _: &State) -> Vec<String> {
-        Node::NAMES.map(String::from).into()
+    fn nodes(&self, state: &State) -> Vec<String> {
+        let mut names = Node::NAMES;
+        if let Some(user) = &state.record.0.user {
+            names[Node::Alice as usize] = user;
+        }
+        names.map(String::from).into()
     }
 
     fn class(&self, event: &Event) -> Class {
@@ -137,11 +141,11 @@ impl Model for Login {
         action.text()
     }
 
-    fn say(&self, fact: &Fact) -> Said {
-        fact.sense().said(fact.words())
+    fn say(&self, logged: &Logged) -> Said {
+        logged.fact.sense().said(logged.words())
     }
 
-    fn sign(&self, fact: &Fact) -> Option<Sign> {
-        fact.sense().sign
+    fn sign(&self, logged: &Logged) -> Option<Sign> {
+        logged.fact.sense().sign
     }
 }

@@ -1,6 +1,6 @@
 //! The laws. They read what browsers were shown and where a secret truly came from, and no check of a site.
 
-use super::fact::{Access, Fact, Origin};
+use super::fact::{Access, Fact, Logged, Origin};
 use super::messages::Person::{Alice, Mallory};
 use super::messages::{Audience, Node};
 use super::params::{Login, Method, Mistake};
@@ -106,12 +106,12 @@ pub fn concerns(lab: &Login, law: &str) -> bool {
     }
 }
 
-fn never(facts: &[Fact], why: &'static str, is_bad: fn(&Fact) -> bool) -> Holds {
-    if facts.iter().any(is_bad) { Err(why.into()) } else { Ok(()) }
+fn never(facts: &[Logged], why: &'static str, is_bad: fn(&Fact) -> bool) -> Holds {
+    if facts.iter().any(|it| is_bad(&it.fact)) { Err(why.into()) } else { Ok(()) }
 }
 
-fn seen(facts: &[Fact], is_it: fn(&Fact) -> bool) -> Holds {
-    if facts.iter().any(is_it) { Ok(()) } else { Err("not yet".into()) }
+fn seen(facts: &[Logged], is_it: fn(&Fact) -> bool) -> Holds {
+    if facts.iter().any(|it| is_it(&it.fact)) { Ok(()) } else { Err("not yet".into()) }
 }
 
 fn granted(fact: &Fact) -> Option<&Access> {

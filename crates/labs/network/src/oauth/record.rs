@@ -3,6 +3,7 @@
 use super::fact::{Access, Fact};
 use super::history::History;
 use super::messages::{Node, Person};
+use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
 pub struct Record {
@@ -16,6 +17,8 @@ pub struct Record {
     pub mallory: Option<Fact>,
     pub history: History,
     pub counts: Counts,
+    /// The name of a user who takes Alice's part.
+    pub user: Option<Rc<str>>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]

@@ -1,6 +1,6 @@
 //! One step of the model: its parameters, its state, and its ways to send and to report.
 
-use super::fact::Fact;
+use super::fact::{Fact, Logged};
 use super::history::Line;
 use super::messages::{Event, Message, Person};
 use super::params::Login;
@@ -25,7 +25,7 @@ impl Step<'_, '_> {
         self.state.record.0.note(fact);
         let is_attack = self.state.is_attacking;
         self.cx.record(|_| self.state.record.0.history.note(fact, is_attack));
-        self.cx.tell(fact);
+        self.cx.tell(Logged { fact, user: self.state.record.0.user.clone() });
     }
 
     /// Reports what Mallory has read of a message: in an address, or in the log of Photos.

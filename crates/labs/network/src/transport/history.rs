@@ -3,6 +3,7 @@
 use super::packet::Packet;
 use kernel::{Span, Time};
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 /// How many places, round trips and packets of the handshake are remembered.
 const PLACES: u32 = 256;
@@ -19,6 +20,8 @@ pub struct History {
     /// The latest round trips in which TCP sent data.
     pub rounds: VecDeque<Round>,
     pub resent: u32,
+    /// The user's own words, one for each part.
+    pub words: Vec<Rc<str>>,
 }
 
 /// The past of one protocol.

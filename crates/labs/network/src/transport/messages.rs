@@ -3,6 +3,7 @@
 use super::packet::{Packet, Protocol};
 use kernel::{About, Aim, Budget, Lane, Sense, Tone};
 use std::fmt;
+use std::rc::Rc;
 
 pub const LOSSES: Budget = Budget(Budget::FIRST);
 pub const EARLY_TIME_OUTS: Budget = Budget(Budget::FIRST + 1);
@@ -27,6 +28,16 @@ impl Peer {
 impl fmt::Display for Peer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(["Alice", "Bob"][*self as usize])
+    }
+}
+
+/// The word in a packet, where the user has chosen it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Word(pub Option<Rc<str>>);
+
+impl fmt::Display for Word {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.as_ref().map_or(Ok(()), |word| write!(f, " (“{word}”)"))
     }
 }
 
@@ -66,22 +77,25 @@ const GOOD: Sense = Sense::mark(Tone::Ok);
 kernel::worded! {
     /// What the log says.
     pub enum Fact: Sense {
-        Sent { packet: Packet } = Sense::PLAIN, "the client sends {packet}";
-        Lost { packet: Packet } = LOST, "the network loses {packet}";
+        Sent { packet: Packet, word: Word } = Sense::PLAIN, "the client sends {packet}{word}";
+        Lost { packet: Packet, word: Word } = LOST, "the network loses {packet}{word}";
         Answered { packet: Packet } = Sense::PLAIN, "the server answers with {packet}";
         ClientOpened = Sense::note(Tone::Ok, CLIENT), "the client opens the connection";
         ServerOpened { syn: Packet } = Sense::note(Tone::Plain, SERVER), "the server opens a connection for the {syn}";
         WasReset = Sense::note(Tone::Ok, SERVER), "the server gets the reset and forgets the old SYN";
-        Ignored { packet: Packet } = Sense::PLAIN, "the server ignores {packet}";
-        Blocked { part: u32 } = Sense::PLAIN, "TCP packet {part} waits behind a hole";
-        Buffered { part: u32 } = Sense::PLAIN, "TCP packet {part} waits for the application";
-        Refused { part: u32 } = LOST, "the buffer has no room for TCP packet {part}";
-        Read { protocol: Protocol, part: u32 } = Sense::PLAIN, "the application reads {protocol} packet {part}";
+        Ignored { packet: Packet, word: Word } = Sense::PLAIN, "the server ignores {packet}{word}";
+        Blocked { part: u32, word: Word } = Sense::PLAIN, "TCP packet {part}{word} waits behind a hole";
+        Buffered { part: u32, word: Word } = Sense::PLAIN, "TCP packet {part}{word} waits for the application";
+        Refused { part: u32, word: Word } = LOST, "the buffer has no room for TCP packet {part}{word}";
+        Read { protocol: Protocol, part: u32, word: Word } = Sense::PLAIN,
+            "the application reads {protocol} packet {part}{word}";
         Finished = GOOD, "the application has read all that TCP carried";
-        Acknowledged { part: u32 } = Sense::PLAIN, "the client learns that all up to packet {part} has arrived";
-        AskedAgain { part: u32 } = Sense::PLAIN, "a duplicate acknowledgement asks for packet {part}";
+        Acknowledged { part: u32, word: Word } = Sense::PLAIN,
+            "the client learns that all up to packet {part}{word} has arrived";
+        AskedAgain { part: u32, word: Word } = Sense::PLAIN, "a duplicate acknowledgement asks for packet {part}{word}";
         Stalled = Sense::PLAIN, "the server’s buffer is full, so the client waits";
-        FastRetransmit { part: u32 } = WAIT, "after three duplicates, the client takes packet {part} for lost";
+        FastRetransmit { part: u32, word: Word } = WAIT,
+            "after three duplicates, the client takes packet {part}{word} for lost";
         TimedOut { ms: u64, has_data: bool } = WAIT, "the client’s timeout of {ms} ms expires";
 
         Restarted = Sense::PLAIN, "the protocol starts in another of its eight initial states";

@@ -65,7 +65,7 @@ pub const LAWS: &[Law<Transport>] = &[
     }),
     Law::sometimes_told(DUPLICATE, |_, _, facts| {
         told(facts, |it| {
-            matches!(it, Fact::Repeated { .. } | Fact::Ignored { packet: Packet::Data { .. } })
+            matches!(it, Fact::Repeated { .. } | Fact::Ignored { packet: Packet::Data { .. }, .. })
         })
     }),
 ];
@@ -131,7 +131,7 @@ fn within_room(lab: &Transport, state: &State, facts: &[Fact]) -> Holds {
     let State::Transfer(transfer) = state else { return Ok(()) };
     let last = transfer.readers[Protocol::Tcp as usize].count + lab.window;
     for fact in facts {
-        if let Fact::Sent { packet: Packet::Data { part, .. } } = fact
+        if let Fact::Sent { packet: Packet::Data { part, .. }, .. } = fact
             && *part > last
         {
             return Err(format!(

@@ -1,7 +1,7 @@
 //! A client sends data to a server, by TCP and by UDP, over a network that loses and delays packets.
 
 use super::history::History;
-use super::messages::{Action, EARLY_TIME_OUTS, Event, Fact, LOSSES};
+use super::messages::{Action, EARLY_TIME_OUTS, Event, Fact, LOSSES, Word};
 use super::packet::{NEW_SYN, OLD_SYN, Packet, Protocol};
 use super::params::{Example, Mistake, TICK, Transport};
 use super::reader::Reader;
@@ -143,6 +143,11 @@ impl Step<'_, '_> {
         events.into_iter().for_each(|(wait, event)| self.cx.after(wait, event));
     }
 
+    fn word(&self, part: impl Into<Option<u32>>) -> Word {
+        let words = &self.state.history.0.words;
+        Word(part.into().and_then(|part| words.get(part.checked_sub(1)? as usize).cloned()))
+    }
+
     // The client.
 
     fn write(&mut self) {
@@ -197,10 +202,14 @@ impl Step<'_, '_> {
         let has_progress = matches!(news, AckEffect::Progress | AckEffect::NextHole);
         match news {
             AckEffect::Nothing => {}
-            AckEffect::Progress | AckEffect::NextHole => self.cx.tell(Fact::Acknowledged { part }),
-            AckEffect::Loss if resends => self.cx.tell(Fact::FastRetransmit { part: part + 1 }),
+            AckEffect::Progress | AckEffect::NextHole => {
+                self.cx.tell(Fact::Acknowledged { part, word: self.word(part) })
+            }
+            AckEffect::Loss if resends => {
+                self.cx.tell(Fact::FastRetransmit { part: part + 1, word: self.word(part + 1) })
+            }
             AckEffect::Loss | AckEffect::Duplicate => {
-                self.cx.tell(Fact::AskedAgain { part: part + 1 })
+                self.cx.tell(Fact::AskedAgain { part: part + 1, word: self.word(part + 1) })
             }
         }
         if resends && matches!(news, AckEffect::Loss | AckEffect::NextHole) {
@@ -261,7 +270,7 @@ impl Step<'_, '_> {
                 syn
             }
             Connection::Open(NEW_SYN) if syn != NEW_SYN => {
-                return self.cx.tell(Fact::Ignored { packet: Packet::Syn(syn) });
+                return self.cx.tell(Fact::Ignored { packet: Packet::Syn(syn), word: Word(None) });
             }
             Connection::SynReceived(known) | Connection::Open(known) => known,
         };
@@ -286,13 +295,15 @@ impl Step<'_, '_> {
         match self.state.receiver.on_data(sequence, part, lab.window, lab.numbers()) {
             Fate::InOrder if lab.reading == Span::ZERO => while self.read() {},
             Fate::InOrder => {
-                self.cx.tell(Fact::Buffered { part });
+                self.cx.tell(Fact::Buffered { part, word: self.word(part) });
                 self.cx.after_once(lab.reading, Event::Read);
             }
-            Fate::BehindHole => self.cx.tell(Fact::Blocked { part }),
-            Fate::Duplicate => self.cx.tell(Fact::Ignored { packet }),
+            Fate::BehindHole => self.cx.tell(Fact::Blocked { part, word: self.word(part) }),
+            Fate::Duplicate => {
+                self.cx.tell(Fact::Ignored { packet, word: self.word(packet.part()) })
+            }
             Fate::NoRoom => {
-                self.cx.tell(Fact::Refused { part });
+                self.cx.tell(Fact::Refused { part, word: self.word(part) });
                 self.cx
                     .record(|_| self.state.history.0.tracks[0].place_mut(part).was_refused = true);
             }
@@ -321,7 +332,7 @@ impl Step<'_, '_> {
             Protocol::Udp => (part, part < reader.newest),
         };
         reader.read(part);
-        self.cx.tell(Fact::Read { protocol, part });
+        self.cx.tell(Fact::Read { protocol, part, word: self.word(part) });
         let track = &mut self.state.history.0.tracks[protocol as usize];
         self.cx.record(|now| track.read(place, part, is_late, now));
     }
@@ -345,7 +356,7 @@ impl Step<'_, '_> {
         match packet {
             Packet::Ack { .. } => {}
             Packet::SynAck(_) => self.cx.tell(Fact::Answered { packet }),
-            _ => self.cx.tell(Fact::Sent { packet }),
+            _ => self.cx.tell(Fact::Sent { packet, word: self.word(packet.part()) }),
         }
         self.schedule(wait + later, packet, lab.overtaking);
     }
@@ -425,7 +436,7 @@ impl Step<'_, '_> {
     }
 
     fn lose(&mut self, packet: Packet) {
-        self.cx.tell(Fact::Lost { packet });
+        self.cx.tell(Fact::Lost { packet, word: self.word(packet.part()) });
         let history = &mut self.state.history.0;
         self.cx.record(|_| {
             if let Some(part) = packet.part() {

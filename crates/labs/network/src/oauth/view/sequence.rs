@@ -166,7 +166,7 @@ impl Diagram<'_> {
             Form::Breach(party) => {
                 let text: String = row.pieces.iter().map(|piece| &*piece.text).collect();
                 let tile = Tile::new(text).size(self.canvas.pick(Size::Normal, Size::Small));
-                let rect = boxed(party, width * 1.13 + 16.0);
+                let rect = boxed(party, (width * 1.13 + 16.0).min(self.canvas.width - 2.0));
                 tile.colour(row.colour).fill(Fill::Solid).draw(rect)
             }
         }

@@ -10,7 +10,7 @@ mod view;
 
 pub(super) use play::PLAY;
 
-use super::fact::Fact;
+use super::fact::{Fact, Logged, as_user};
 use super::messages::Person::{Alice, Mallory};
 use super::messages::{Event, Message, Outcome};
 use super::params::{Leak, Login, Method};
@@ -155,6 +155,7 @@ impl Extension for Visit {
             Press::LogIn(name) => {
                 step.cx.cancel_where(|_| true);
                 *step.state = State::default();
+                step.state.record.0.user = Some(name.clone());
                 *self = Visit { name, page: Page::ToAccounts, ..Visit::default() };
                 step.tell(Fact::Began);
                 step.begin_flow();
@@ -200,8 +201,8 @@ impl Extension for Visit {
         (self.page, self.held) = (page, Some(event));
     }
 
-    fn observe(&mut self, _: &Login, _: &State, fact: &Fact) {
-        match *fact {
+    fn observe(&mut self, _: &Login, _: &State, logged: &Logged) {
+        match logged.fact {
             Fact::CodeChecked { outcome, .. } if self.page == Page::Code => {
                 self.latest = Some(Latest::Stolen(Some(outcome)));
             }
@@ -210,6 +211,10 @@ impl Extension for Visit {
             }
             _ => {}
         }
+    }
+
+    fn reword(&self, _: &State, text: String) -> String {
+        as_user(&text, &self.name)
     }
 
     fn name(press: &Press) -> String {

@@ -25,6 +25,7 @@ pub const PLAY: Play = Play {
         buttons: &[("Log in", log_in)],
     }],
     outcome,
+    refusal,
     is_used: Some(is_logged_in),
     fault,
     question: "stolen-code",
@@ -51,10 +52,11 @@ fn fault(script: &mut Script) -> Option<String> {
     }
     script.settle()?;
     let Visit { name, page, .. } = extended::<Visit>(script.machine())?.1.clone();
-    let presses = [Press::LogIn(name), Press::Allow, Press::Steal];
+    let typed = script.typed().map(str::trim).filter(|typed| *typed != &*name);
+    let presses = [Press::LogIn(typed.map_or(name, Into::into)), Press::Allow, Press::Steal];
     let (done, label) = match page {
-        Page::Consent => (1, "Allow, then steal the code"),
-        Page::Code => (2, "Steal the code from the URL"),
+        Page::Consent if typed.is_none() => (1, "Allow, then steal the code"),
+        Page::Code if typed.is_none() => (2, "Steal the code from the URL"),
         Page::Home => (0, "Steal the code of a login"),
         _ => (0, "Steal a new login’s code"),
     };
@@ -63,6 +65,17 @@ fn fault(script: &mut Script) -> Option<String> {
         script.act(&Visit::write(press))?;
     }
     Some(label.to_owned())
+}
+
+/// The page in the browser lacks the button for this action.
+fn refusal(machine: &dyn Machine, _: &str) -> Option<String> {
+    let why = match extended::<Visit>(machine)?.1.page {
+        Page::Consent => "Accounts waits for your consent. Press “Allow” or “Deny”.",
+        Page::Code => "Photos has a one-time code, but no token yet. Press “Exchange the code”.",
+        Page::ToAccounts | Page::ToPhotos | Page::Exchanging => "The login is still under way.",
+        _ => "No login is under way. Press “Log in”.",
+    };
+    Some(why.to_owned())
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
@@ -75,7 +88,11 @@ pub(super) fn of_visit(visit: &Visit, lab: &Login, state: &State) -> Option<Outc
     let pending = |text: String| Some(Outcome::pending(&text));
     let (tone, text) = match (visit.latest, visit.page) {
         (Some(Latest::Stolen(Some(answer))), _) if !state.is_attacking => {
-            of_theft(name, lab, answer.err())
+            let (tone, text) = of_theft(name, lab, answer.err());
+            match state.record.0.counts.attacks {
+                attempt @ 2.. => (tone, format!("{text} That was her attempt {attempt}.")),
+                _ => (tone, text),
+            }
         }
         (Some(Latest::Stolen(_)), _) => {
             return pending(format!("Mallory reads {name}’s code in the URL, and tries it."));

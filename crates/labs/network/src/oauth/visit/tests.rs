@@ -56,3 +56,31 @@ fn only_pkce_makes_a_stolen_code_useless() {
         says(&pressed(scene, &["allow", "steal-code", "exchange"]), login);
     }
 }
+
+#[test]
+fn each_line_of_the_log_has_the_name_of_its_own_login() {
+    let run = pressed(
+        "log-in&pkce=off",
+        &["log-in:Alice", "log-in:Alice B", "log-in:Priya", "allow", "steal-code"],
+    );
+    let log = Vec::from_iter(run.log(256).into_iter().map(|line| line.text));
+    let names = log.iter().filter_map(|line| line.strip_suffix(" begins to log in"));
+    assert_eq!(Vec::from_iter(names), ["zoe", "Alice", "Alice B", "Priya"]);
+    assert_eq!(log.last().unwrap(), "Mallory is logged in as Priya");
+    assert_eq!(run.machine().reword(NO_TAKEOVER.into()), "Mallory is never logged in as Priya");
+}
+
+#[test]
+fn the_fault_logs_in_with_a_name_that_is_typed_and_not_sent() {
+    let mut run = pressed("log-in", &[]);
+    LAB.entry().fault_with(run.machine(), Some("Priya")).unwrap().take(&mut run).unwrap();
+    LAB.entry().play.finish(LAB.entry(), &mut run);
+    says(&run, "stole Priya’s code");
+}
+
+#[test]
+fn a_second_theft_is_counted() {
+    let once = pressed("log-in", &["allow", "steal-code"]);
+    assert!((LAB.entry().play.outcome)(once.machine()).unwrap().text.ends_with("which she lacks."));
+    says(&pressed("log-in", &["allow", "steal-code", "steal-code"]), "That was her attempt 2.");
+}

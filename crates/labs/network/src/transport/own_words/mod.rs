@@ -110,6 +110,7 @@ impl Extension for OwnWords {
             0 => step.start_again(),
             part => step.on_action(Action::Again { part }),
         }
+        state.history.0.words = self.text().split_whitespace().map(Rc::from).collect();
     }
 
     fn on_event(
@@ -123,7 +124,7 @@ impl Extension for OwnWords {
     }
 
     fn observe(&mut self, _: &Transport, _: &State, fact: &Fact) {
-        if let Fact::Read { protocol: Protocol::Udp, part } = fact {
+        if let Fact::Read { protocol: Protocol::Udp, part, .. } = fact {
             self.by_udp.push(*part);
         }
     }

@@ -35,14 +35,15 @@ fn send(text: &str) -> Result<String, String> {
     })
 }
 
-/// Sends the latest words again, and loses the second. So the later ones arrive behind a hole.
+/// Sends the typed words, or else the latest ones, and loses the second. So the later ones arrive behind a hole.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
     }
     script.settle()?;
     let own = extended::<OwnWords>(script.machine())?.1;
-    let loss = own.losing(if count(own.text()) > 2 { 2 } else { 1 });
+    let text = script.typed().map_or(own.text(), str::trim);
+    let loss = Send { text: text.into(), lost: if count(text) > 2 { 2 } else { 1 } };
     script.act(&OwnWords::write(&loss))?;
     Some(OwnWords::name(&loss))
 }

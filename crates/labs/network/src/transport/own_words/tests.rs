@@ -54,3 +54,24 @@ fn a_link_cannot_lose_a_word_that_the_text_lacks() {
         assert!(run.machine().resolve(action).is_err(), "{action}");
     }
 }
+
+#[test]
+fn each_line_of_the_log_has_the_word_of_its_own_packet() {
+    let run =
+        LAB.scripted("send", &[("send:good morning", 60_000), ("lose-2:see you soon", 60_000)]);
+    let log = Vec::from_iter(run.log(256).into_iter().map(|line| line.text));
+    for line in [
+        "the application reads TCP packet 2 (“morning”)",
+        "the network loses UDP packet 2 (“you”)",
+        "TCP packet 3 (“soon”) waits behind a hole",
+    ] {
+        assert!(log.iter().any(|it| it == line), "{line}: {log:#?}");
+    }
+}
+
+#[test]
+fn the_fault_loses_a_word_that_is_typed_and_not_sent() {
+    let run = LAB.scripted("send", &[]);
+    let fault = LAB.entry().fault_with(run.machine(), Some("see you soon")).unwrap();
+    assert_eq!(fault.label, "Lose the packet with “you”");
+}

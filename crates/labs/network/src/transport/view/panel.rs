@@ -6,7 +6,7 @@ use super::super::transfer::Transfer;
 use super::{Own, colour, news};
 use kernel::Frame;
 use std::ops::RangeInclusive;
-use widgets::diagram::{Canvas, Rect, Size, Tile};
+use widgets::diagram::{Canvas, Rect, Size, Tile, label};
 
 /// The rows of one protocol.
 pub struct Panel<'a> {
@@ -87,7 +87,15 @@ impl<'a> Panel<'a> {
     /// A part as a tile.
     pub fn tile(&self, part: u32) -> Tile {
         let size = self.canvas.pick(Size::Large, Size::Normal);
-        Tile::new(news::content(self, part)).size(size).colour(colour(self.protocol))
+        let mut content = news::content(self, part);
+        if let Some(own) = self.own {
+            let cell = self.cell(self.client, part);
+            content = label(cell.centre(), content)
+                .size(Size::Small)
+                .bold()
+                .abbreviated(&own.words, cell.width - 4.0);
+        }
+        Tile::new(content).size(size).colour(colour(self.protocol))
     }
 
     /// The size of a name.

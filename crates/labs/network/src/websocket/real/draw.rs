@@ -1,7 +1,7 @@
 //! What the panel shows.
 
 use super::message_log::{Direction, LoggedMessage, Sum, header};
-use super::panel::{CLOCK, ECHO, Field, Panel, Typed, UserAction, preset_address};
+use super::panel::{CLOCK, CONNECT_MS, ECHO, Field, Panel, Typed, UserAction, preset_address};
 use super::trips::{SERIES, Summary, TIMEOUT_MS, Trips};
 use crate::socket::address::server;
 use crate::socket::{Connection, ConnectionState, passage};
@@ -149,10 +149,21 @@ fn status(panel: &Panel, on: &Callback<UserAction>, now_ms: f64) -> Tag {
         (ConnectionState::Off, Some((close_reason, _))) => {
             ("soft", ["○ Closed. Close code: ", &close_reason.words(), "."].concat())
         }
+        (ConnectionState::Waits(_), _) if panel.has_timed_out => {
+            let (server, limit) = (server(&panel.connected_to), CONNECT_MS / 1e3);
+            (
+                "tone-wait",
+                format!("✕ Timeout: {server} did not answer the handshake within {limit} s."),
+            )
+        }
         (ConnectionState::Waits(_), close_reason) => ("tone-wait", lost(close_reason.as_ref())),
     };
     let waits = match panel.reconnector.connection_state() {
         ConnectionState::Waits(until) => Some(waits(panel, until - now_ms, on)),
+        ConnectionState::Calling => {
+            let cancel = tag!(button, class: "small").clicked(on.reform(|_| UserAction::GiveUp));
+            Some(tag!(div, class: "row socket-waits").child(cancel.text("Cancel")))
+        }
         _ => None,
     };
     // What changes ten times a second is not read out.

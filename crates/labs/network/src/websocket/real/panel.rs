@@ -13,6 +13,8 @@ use yew::prelude::*;
 
 /// The waits before a lost connection is opened again.
 const BACKOFF: Backoff = Backoff { first_ms: 1_000, most_ms: 30_000 };
+/// How long a server may take to answer the handshake, in milliseconds. A browser waits for minutes.
+pub const CONNECT_MS: f64 = 10_000.0;
 /// How often the panel updates how long it still waits, in milliseconds.
 const TICK_MS: u32 = 100;
 /// Where the companion echoes.
@@ -38,7 +40,7 @@ pub enum UserAction {
     Connect,
     /// To reconnect now.
     Reconnect,
-    /// To stop reconnecting.
+    /// To stop connecting or reconnecting.
     GiveUp,
     /// Another text to send.
     Draft(String),
@@ -113,6 +115,10 @@ pub struct Panel {
     is_closing: bool,
     /// How the last connection ended, and whether it had ever been open.
     pub close_reason: Option<(CloseReason, bool)>,
+    /// When the latest attempt to connect began.
+    called_ms: f64,
+    /// Whether that attempt got no answer in time.
+    pub has_timed_out: bool,
     /// The messages.
     pub log: MessageLog,
     /// How long echoes took.
@@ -141,6 +147,8 @@ impl Component for Panel {
             reconnector: Reconnector::new(BACKOFF),
             is_closing: false,
             close_reason: None,
+            called_ms: 0.0,
+            has_timed_out: false,
             log: MessageLog::default(),
             trips: Trips::default(),
             tick: None,
@@ -160,15 +168,16 @@ impl Component for Panel {
             PanelMsg::Socket(attempt, _) if !self.reconnector.is_current(attempt) => return false,
             PanelMsg::Socket(_, event) => self.on_socket_event(ctx, event),
             PanelMsg::Reconnect => self.open(ctx),
+            PanelMsg::Tick if self.is_overdue() => {
+                self.has_timed_out = true;
+                self.retry_later(ctx);
+            }
             PanelMsg::Tick => {
                 self.trips.check_timeout(now_ms());
                 return ctx.props().context.is_shown;
             }
         }
-        let is_ticking = matches!(
-            self.reconnector.connection_state(),
-            ConnectionState::Waits(_) | ConnectionState::Up(_)
-        );
+        let is_ticking = self.reconnector.connection_state() != ConnectionState::Off;
         if is_ticking != self.tick.is_some() {
             let link = ctx.link().clone();
             self.tick = is_ticking
@@ -231,6 +240,7 @@ impl Panel {
 
     fn open(&mut self, ctx: &Context<Self>) {
         (self.is_closing, self.close_reason) = (false, None);
+        (self.called_ms, self.has_timed_out) = (now_ms(), false);
         self.trips.on_disconnect();
         let link = ctx.link().clone();
         let opened = self.reconnector.call(|attempt| {
@@ -240,6 +250,16 @@ impl Panel {
         if let Err(why) = opened {
             self.typed.invalid = Some((Field::Address, why));
         }
+    }
+
+    fn is_overdue(&self) -> bool {
+        self.reconnector.connection_state() == ConnectionState::Calling
+            && now_ms() - self.called_ms >= CONNECT_MS
+    }
+
+    fn retry_later(&mut self, ctx: &Context<Self>) {
+        let link = ctx.link().clone();
+        self.reconnector.lost(now_ms(), move || link.send_message(PanelMsg::Reconnect));
     }
 
     fn on_socket_event(&mut self, ctx: &Context<Self>, event: Event) {
@@ -256,8 +276,7 @@ impl Panel {
                 if is_over {
                     self.reconnector.give_up();
                 } else {
-                    let link = ctx.link().clone();
-                    self.reconnector.lost(now_ms(), move || link.send_message(PanelMsg::Reconnect));
+                    self.retry_later(ctx);
                 }
             }
         }

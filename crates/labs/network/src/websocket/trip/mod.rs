@@ -1,10 +1,13 @@
-//! The lab's second model: one message of the user's, on its way from the server to the page by all four transports.
+//! The lab's driver: one message of the user's, on its way from the server to the page by all four transports.
 //!
 //! It has no rule of its own. A trip is a run of [`WebSocket`] in which nobody else sends, played to its end when the
 //! message is sent. This model only tells when the message arrives.
 
 mod play;
+mod properties;
 mod record;
+#[cfg(test)]
+mod tests;
 #[cfg(feature = "view")]
 mod view;
 
@@ -12,7 +15,7 @@ pub(super) use play::PLAY;
 
 use super::WebSocket;
 use super::transport::Transport;
-use kernel::{Class, Cx, Draw, Law, Model, Said, Search, Span, Time, Tone};
+use kernel::{Aside, Class, Cx, Draw, Figure, Law, Model, Said, Search, Span, Time, Tone};
 use lab_kit::measure::numbers::measured_duration;
 use lab_kit::play::Driver;
 use record::Record;
@@ -36,6 +39,20 @@ struct Trip {
     record: Rc<Record>,
     /// By how many transports it is still on its way.
     underway: u8,
+    progress: Aside<Progress>,
+}
+
+/// What only figures and warnings need.
+#[derive(Clone, Copy, Debug, Default)]
+struct Progress {
+    /// Whether the connections have broken.
+    is_cut: bool,
+    /// Whether each transport is done with the message.
+    has_ended: [bool; 4],
+    /// The messages of the whole run.
+    sent: u32,
+    /// How often a transport has lost one of them.
+    lost: u32,
 }
 
 /// The server sends a text. With `is_cut`, every connection breaks while it is on its way.
@@ -56,8 +73,14 @@ enum Event {
 enum Fact {
     Sent(Rc<str>),
     Cut,
-    Arrived(Transport, Span),
-    Lost(Transport),
+    /// The page has the message. If `was_cut`, that took a reconnect.
+    Arrived {
+        transport: Transport,
+        text: Rc<str>,
+        took: Span,
+        was_cut: bool,
+    },
+    Lost(Transport, Rc<str>),
 }
 
 fn fits(text: &str) -> bool {
@@ -80,7 +103,7 @@ impl Model for Trips {
     type Fact = Fact;
 
     const VERSION: u32 = <WebSocket as Model>::VERSION;
-    const LAWS: &'static [Law<Trips>] = &[];
+    const LAWS: &'static [Law<Trips>] = properties::LAWS;
     const MESSAGES: bool = false;
 
     fn search(&self) -> Search {
@@ -119,35 +142,76 @@ impl Model for Trips {
             .into_iter()
             .for_each(|transport| cx.after(record.of(transport).took, Event::End(transport)));
         cx.tell(Fact::Sent(text.clone()));
+        let Progress { sent, lost, .. } =
+            state.as_ref().map(|trip| trip.progress.0).unwrap_or_default();
         *state = Some(Trip {
             text,
             sent: cx.now(),
             record: Rc::new(record),
             underway: Transport::ALL.len() as u8,
+            progress: Aside(Progress { sent: sent + 1, lost, ..Progress::default() }),
         });
     }
 
     fn on_event(&self, state: &mut Option<Trip>, event: Event, cx: &mut Cx<'_, Trips>) {
-        let (Event::End(transport), Some(trip)) = (event, state) else { return cx.tell(Fact::Cut) };
-        trip.underway -= 1;
-        let delivery = trip.record.of(transport);
-        cx.tell(if delivery.is_lost {
-            Fact::Lost(transport)
-        } else {
-            Fact::Arrived(transport, delivery.took)
+        let Some(Trip { text, record, underway, progress: Aside(progress), .. }) = state else {
+            return;
+        };
+        let Event::End(transport) = event else {
+            progress.is_cut = true;
+            return cx.tell(Fact::Cut);
+        };
+        let (delivery, text) = (record.of(transport), text.clone());
+        *underway -= 1;
+        progress.has_ended[transport.place()] = true;
+        progress.lost += u32::from(delivery.is_lost);
+        cx.tell(match delivery.is_lost {
+            true => Fact::Lost(transport, text),
+            false => {
+                Fact::Arrived { transport, text, took: delivery.took, was_cut: delivery.was_cut() }
+            }
         });
+    }
+
+    fn figures(&self, state: &Option<Trip>) -> Vec<Figure> {
+        const LATENCIES: [(&str, &str); 4] = [
+            ("poll_latest", "latest latency, polling"),
+            ("long_latest", "latest latency, long polling"),
+            ("events_latest", "latest latency, SSE"),
+            ("socket_latest", "latest latency, WebSocket"),
+        ];
+        let progress = state.as_ref().map(|trip| trip.progress.0).unwrap_or_default();
+        let count =
+            |key, label, count: u32| Figure { key, label, value: Some(count.into()), unit: "" };
+        let latency = |transport: Transport| {
+            let (key, label) = LATENCIES[transport.place()];
+            let delivery = state.as_ref().map(|trip| trip.record.of(transport));
+            let arrived =
+                delivery.filter(|it| progress.has_ended[transport.place()] && !it.is_lost);
+            Figure {
+                key,
+                label,
+                value: arrived.map(|it| (it.took.as_secs_f64() * 1e3).round()),
+                unit: "ms",
+            }
+        };
+        let counts = [
+            count("sent", "messages sent", progress.sent),
+            count("lost", "losses, all transports", progress.lost),
+        ];
+        counts.into_iter().chain(Transport::ALL.map(latency)).collect()
     }
 
     fn say(&self, fact: &Fact) -> Said {
         match fact {
             Fact::Sent(text) => Said::plain(format!("the server has “{text}” to send")),
             Fact::Cut => Said::mark(Tone::Lost, "every connection broke"),
-            Fact::Arrived(transport, took) => Said::mark(
+            Fact::Arrived { transport, text, took, .. } => Said::mark(
                 Tone::Ok,
-                format!("{}: it arrived after {}", transport.name(), duration(*took)),
+                format!("{}: “{text}” arrived after {}", transport.name(), duration(*took)),
             ),
-            Fact::Lost(transport) => {
-                Said::mark(Tone::Lost, [transport.name(), ": it is lost"].concat())
+            Fact::Lost(transport, text) => {
+                Said::mark(Tone::Lost, format!("{}: “{text}” is lost", transport.name()))
             }
         }
     }
@@ -161,9 +225,9 @@ impl Model for Trips {
 
     fn name_action(&self, Send { text, is_cut }: &Send) -> String {
         if *is_cut {
-            format!("cut the connections while “{text}” travels")
+            format!("Cut the connections while “{text}” travels")
         } else {
-            format!("send “{text}”")
+            format!("Send “{text}”")
         }
     }
 
@@ -187,6 +251,14 @@ impl Driver for Trips {
             || "A server and a page are connected by polling, long polling, server-sent events and a WebSocket.".into(),
             |trip| play::of_trip(trip).text,
         )
+    }
+
+    fn concerns(&self, law: &str) -> bool {
+        lab_kit::Lab::concerns(&self.transports, law)
+    }
+
+    fn warning(&self, state: &Option<Trip>, law: &str) -> Option<String> {
+        properties::warning(state.as_ref()?, law)
     }
 
     #[cfg(feature = "view")]

@@ -19,6 +19,7 @@ pub const PLAY: Play = Play {
         buttons: &[("Send from the server", send)],
     }],
     outcome,
+    refusal,
     fault,
     question: "disconnect",
     tested: crate::websocket::story::TESTED,
@@ -37,10 +38,23 @@ fn fault(script: &mut Script) -> Option<String> {
     }
     script.settle()?;
     let frame = script.frame::<Trips>()?;
-    let action =
-        frame.model.write_action(&Send { text: latest_text(frame.state.as_ref()), is_cut: true });
+    let typed = script.typed().map(|text| text.trim().into());
+    let text = typed.unwrap_or_else(|| latest_text(frame.state.as_ref()));
+    let action = frame.model.write_action(&Send { text, is_cut: true });
     script.act(&action)?;
     Some("Cut the connections mid-message".to_owned())
+}
+
+fn refusal(machine: &dyn Machine, _: &str) -> Option<String> {
+    match frame::<Trips>(machine) {
+        Some(frame) => {
+            let Trip { text, .. } = frame.state.as_ref().filter(|trip| trip.underway > 0)?;
+            Some(format!(
+                "“{text}” is still on its way. Send the next message when it has arrived."
+            ))
+        }
+        None => Some("The connections are not open yet. Let the run play on.".to_owned()),
+    }
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {

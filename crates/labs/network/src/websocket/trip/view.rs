@@ -161,7 +161,10 @@ impl Lane<'_> {
             (true, true) => (0.0, Colour::Lost, Fill::Dashed),
             (false, _) => (travelled.unwrap_or(0.0), Colour::Owner(0), Fill::Solid),
         };
-        Tile::new(text).colour(colour).fill(fill).draw(self.slot(part))
+        let rect = self.slot(part);
+        let short =
+            label(rect.centre(), text).size(Size::Small).bold().abbreviated(&[], rect.width - 8.0);
+        Tile::new(short).colour(colour).fill(fill).draw(rect)
     }
 
     /// A packet without the message, while it travels.
