@@ -45,10 +45,14 @@ impl Buttons {
             let last = button.take().map(|(action, _)| (action, false));
             *button = offer.clone().map(|action| (action, true)).or(last);
         }
-        let repair =
-            self.repair.iter().filter(|(_, is_possible)| *is_possible).map(|(action, _)| action);
-        let own = Vec::from_iter(offers.iter().flatten().chain(repair));
-        let is_other = |action: &&ActionOffer| !own.contains(action);
+        let is_repair = |action: &ActionOffer| {
+            self.repair
+                .iter()
+                .any(|(repair, is_possible)| *is_possible && repair.label == action.label)
+        };
+        let is_other = |action: &&ActionOffer| {
+            !is_repair(action) && !offers.iter().flatten().any(|it| it == *action)
+        };
         menu.iter().filter(is_other).cloned().collect()
     }
 

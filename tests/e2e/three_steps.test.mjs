@@ -144,7 +144,7 @@ test("a screen reader hears each result once and no clock, and the picture marks
   await button(page, "break").click();
   await says(page, /blocked.*ramen/);
   await page.getByRole("button", { name: /^Restart/ }).first().click();
-  await says(page, /no commit for your order of ramen. So every service aborted it/);
+  await says(page, /ramen is refused: the restarted coordinator had logged no commit/);
   await close();
 });
 

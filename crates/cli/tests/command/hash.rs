@@ -24,7 +24,7 @@ fn the_command_has_the_figures_of_the_page() {
         assert!(line.starts_with(&expected), "{line}: {expected}");
     }
     assert_eq!(moved.len(), 2);
-    let first = "50 of 1,000 shards left, expected 5.00 %, with modulo ";
+    let first = "50 of 1,000 shards removed, expected 5.00 %, with modulo ";
     let earlier = " (an unpublished experiment of this size moved 4.95 %)";
     assert!(moved[0].contains(first) && moved[0].ends_with(earlier), "{}", moved[0]);
 }

@@ -112,7 +112,9 @@ fn a_link_finds_its_columns_and_lines_that_are_left_out_are_named() {
     let path = folder.path().join("posts.csv");
     std::fs::write(&path, "1;hello;Ada\n2;;Bob\n").unwrap();
     let data = labs::find("blog")
-        .unwrap().input.intake
+        .unwrap()
+        .input
+        .intake
         .unwrap()
         .read("", b"user,text\nAda,hello", None)
         .unwrap();

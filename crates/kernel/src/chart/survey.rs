@@ -68,7 +68,11 @@ pub(crate) fn survey<M: Model>(world: &mut World<M>, known: Option<u64>) -> Surv
             .told_last()
             .map(|fact| {
                 let said = model.say(fact);
-                (model.sign(fact), Said { text: model.reword(&world.state, said.text), ..said })
+                let mut sign = model.sign(fact);
+                if let Some(Sign::Lost { caption, .. }) = &mut sign {
+                    *caption = model.reword(state, std::mem::take(caption));
+                }
+                (sign, Said { text: model.reword(state, said.text), ..said })
             })
             .collect(),
     }

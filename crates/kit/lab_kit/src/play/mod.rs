@@ -27,7 +27,7 @@ use crate::{Entry, Preset};
 use kernel::{Frame, Machine, Model, Recipe, Run, Time, World};
 
 /// An outcome comes within so many steps.
-const STEPS_MAX: u64 = 400;
+pub const STEPS_MAX: u64 = 400;
 /// The way to an outcome is shown within so many milliseconds.
 const SHOWN_MS: f64 = 3_600.0;
 

@@ -23,6 +23,8 @@ struct User {
     run: Run,
     /// The scene, then each press with its sentence.
     transcript: String,
+    /// The action of the latest press.
+    latest: String,
     draws: u64,
     failures: Vec<String>,
 }
@@ -31,7 +33,14 @@ impl User {
     /// `None` where the scene makes no run that waits for the user.
     fn of(entry: &'static Entry, scene: &str) -> Option<User> {
         let run = entry.run(scene).ok().filter(|run| entry.waits_for_user(run.machine()))?;
-        Some(User { entry, run, transcript: scene.to_owned(), draws: 0, failures: Vec::new() })
+        Some(User {
+            entry,
+            run,
+            transcript: scene.to_owned(),
+            latest: String::new(),
+            draws: 0,
+            failures: Vec::new(),
+        })
     }
 
     fn at_start(entry: &'static Entry) -> User {
@@ -78,7 +87,12 @@ impl User {
         let (before, sentence) = (self.run.playhead().step, self.outcome());
         self.run.bookmark();
         if self.run.take(UserAction::Say(action.into())).is_ok() {
-            return self.finish(before, sentence.filter(|_| !self.entry.is_request(action)));
+            // A request, or the same query again, may well have the same result.
+            let is_repeated = std::mem::replace(&mut self.latest, action.to_owned()) == action;
+            return self.finish(
+                before,
+                sentence.filter(|_| !is_repeated && !self.entry.is_request(action)),
+            );
         }
         match (self.entry.play.refusal)(self.run.machine(), action) {
             Some(why) if why.ends_with('.') => self.transcript += &format!(": {why}"),

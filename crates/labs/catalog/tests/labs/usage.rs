@@ -108,7 +108,7 @@ fn a_post_gets_an_id_and_a_shard() {
 
 fn fifty_of_a_thousand_shards_move_a_twentieth_of_the_keys() {
     let mut press = start("hash-ring", "thousand");
-    for (button, change) in [(0, "50 shards left: "), (1, "50 shards joined: ")] {
+    for (button, change) in [(0, "50 shards were removed: "), (1, "50 shards joined: ")] {
         let said = press(button);
         let (moved, rest) = said.strip_prefix(change).unwrap().split_once(' ').unwrap();
         assert!((400..600).contains(&moved.parse().unwrap()), "{said}");
