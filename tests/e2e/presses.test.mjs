@@ -69,7 +69,7 @@ test("Start again keeps the level, and Back returns to the outcome of the run be
 test("a number may have the digits of any script, and be a list or a range", async () => {
   const { page, close } = await newTab(STILL);
   await openLab(page, site, "tab=play", "index-pages");
-  const [field, refusal] = [page.getByLabel("Your key"), page.locator(".own-input [role=alert]")];
+  const [field, refusal] = [page.getByRole("textbox", { name: "Your key" }), page.locator(".own-input [role=alert]")];
   for (const [typed, key] of [["４５", "45"], ["٤٧", "47"], ["४९", "49"], ["105、 115，125", "125"], ["44–48", "44"]]) {
     await field.fill(typed);
     await field.press("Enter");

@@ -11,7 +11,7 @@ use kernel::{Allowance, Cx, Figure, Fold, Law, Metric, Model, Row, Search, Span}
 const FIRST_MESSAGE: Span = Span::millis(500);
 
 /// A press is played for a few more steps than these. A longer replay pauses here, and says how it stands.
-const STEPS_OF_PRESS: u32 = 390;
+const STEPS_OF_PRESS: u32 = lab_kit::play::STEPS_MAX as u32 - 10;
 
 fn lag(fact: &Fact) -> Option<i64> {
     if let Fact::Lag { lag } = fact { Some((*lag).into()) } else { None }
