@@ -62,7 +62,7 @@ pub fn overall_verdict(laws: &[LawRow]) -> (Tag, bool) {
 fn row(law: &LawRow, on: &Callback<Msg>, terms: &Explainer) -> Tag {
     let (tone, sign, word) = face(law);
     let said = terms
-        .text(tag!(span), law.name)
+        .text(tag!(span), &law.text)
         .child(match face(law) == UNTESTED {
             true => tag!(span).text(" ").child(tag!(span, class: "untested").text(word)),
             false => tag!(span, class: "unseen").text([": ", word].concat()),

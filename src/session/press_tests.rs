@@ -38,7 +38,13 @@ fn a_changed_parameter_replays_the_presses_after_a_fault_too() {
     let mut session = open("write-ahead-log");
     let sentence = press(&mut session, &["ann-pays:30", "ann-pays:20", "break", "ann-pays:5"]);
     let link = session.link();
-    assert!(press(&mut session, &["log=off"]).contains('5') && notices(&session).is_empty());
+    assert!(press(&mut session, &["log=off"]).contains('5'));
+    assert!(
+        notices(&session).contains("“Pull the plug during a transfer of 20”"),
+        "{}",
+        notices(&session)
+    );
+    assert!(!session.reading().violated.is_empty());
     assert_eq!((press(&mut session, &["log=on"]), session.link()), (sentence, link));
 }
 
@@ -51,7 +57,7 @@ fn the_fault_is_planned_again_under_other_parameters_also_from_a_link() {
     reader.follow(&author.link());
     reader.frame(16.0, &|| true);
     assert!(press(&mut reader, &["n=5"]).contains("43"), "{}", notices(&reader));
-    assert_eq!(notices(&reader), "");
+    assert!(!notices(&reader).contains("not possible"), "{}", notices(&reader));
 }
 
 #[test]

@@ -61,6 +61,8 @@ pub struct Reading {
 pub struct LawRow {
     /// The sentence.
     pub name: &'static str,
+    /// The same in the user's words.
+    pub text: String,
     /// What it claims.
     pub kind: Kind,
     /// Whether it is about anything that exists under these parameters.
@@ -100,6 +102,7 @@ impl Reading {
             laws: laws
                 .map(|(law, verdict)| LawRow {
                     name: law.name,
+                    text: machine.reword(law.name.into()),
                     kind: law.kind,
                     is_listed: session.entry.concerns(machine, law.name),
                     is_tested: verdict != Verdict::Holds || session.entry.has_tested(run, law.name),

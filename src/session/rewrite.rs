@@ -36,12 +36,15 @@ impl Session {
             Err(why) => return self.notices.push(Notice::error(why)),
         };
         let original = self.original.take().unwrap_or_else(|| self.read_original());
-        let mut replayed = history::Replayed::default();
+        let (mut replayed, mut changed) = (history::Replayed::default(), Vec::new());
         recipe.inputs =
             match original.presses.as_ref().filter(|_| self.entry.waits_for_user(&*start)) {
                 Some(presses) => {
                     let mut run = kernel::Run::new(start, recipe.clone());
                     replayed = history::replay(self.entry, &mut run, presses);
+                    changed =
+                        history::presses(self.entry, &*run.machine_at(0), &run.recipe().inputs);
+                    changed.retain(|new| presses.iter().all(|old| old.label != new.label));
                     run.recipe().inputs.clone()
                 }
                 None => original.inputs.iter().map(|(input, _)| input.clone()).collect(),
@@ -50,6 +53,10 @@ impl Session {
         self.original = Some(original);
         self.pressed = replayed.last.map(|last| (self.branch, last.step));
         replayed.left_out.iter().for_each(|label| self.notices.left_out(label));
+        if let Some(Press { label, .. }) = changed.first() {
+            self.notices
+                .push(Notice::note(format!("after this change, one of your presses is “{label}”")));
+        }
     }
 
     /// Actions beyond what has been played stay as they are.

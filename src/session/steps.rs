@@ -17,7 +17,7 @@ impl Session {
         refusal.or((self.steps()?.outcome)(self.run.machine()))
     }
 
-    /// The properties that the latest press has violated.
+    /// The properties that the latest press has violated. A changed parameter has made the whole run again.
     pub(super) fn violated(&self) -> Vec<&'static str> {
         let is_broken = |verdict: &Verdict| matches!(verdict, Verdict::Broken(_));
         if self.refusal.is_some() || !self.run.verdicts().iter().any(is_broken) {
@@ -28,7 +28,7 @@ impl Session {
             .filter(|(branch, step)| *branch == self.branch && *step < self.run.playhead().step);
         let step =
             known.map(|(_, step)| step).or_else(|| history::latest_press(self.entry, &self.run));
-        let mut laws = self.run.broken_since(step.unwrap_or(0));
+        let mut laws = self.run.broken_since(step.filter(|_| self.original.is_none()).unwrap_or(0));
         laws.retain(|law| self.entry.concerns(self.run.machine(), law));
         laws
     }

@@ -49,14 +49,18 @@ test("what stands on the map is picked by keys, and does what its menu says", as
 });
 
 test("a message is delivered at once, and what a cache holds is purged, by keys alone", async () => {
-  // With motion, a run that waits would play each action at once.
   const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, "requests=0&edges=1&objects=2");
   await pause(page);
   const log = page.locator("[role=log]");
   const press = (name) => page.getByRole("button", { name: `${name}. What can be done` }).press("Enter");
-  await press("Ada, Europe");
-  await page.getByRole("button", { name: "Ada asks for page 2" }).last().press("Enter");
+  // A request plays to its outcome. Its line of the log leads back to its start.
+  const ask = async (what) => {
+    await press("Ada, Europe");
+    await page.getByRole("button", { name: `Ada asks for ${what}` }).last().press("Enter");
+    await log.locator("li", { hasText: what }).first().getByRole("button").press("Enter");
+  };
+  await ask("page 2");
   // The first thing that a message’s menu offers is to deliver it.
   const ways = ["Ada to Frankfurt", "Frankfurt to the origin", "the origin to Frankfurt", "Frankfurt to Ada"];
   for (const way of ways) {
@@ -69,8 +73,7 @@ test("a message is delivered at once, and what a cache holds is purged, by keys 
   await page.getByRole("group", { name: "page 2 in English" }).getByRole("button", { name: "Purge page 2" }).press("Enter");
   await log.getByText("Every cache is told to remove page 2").waitFor();
   // Many messages have one place in the tab order; arrows go on from there.
-  await press("Ada, Europe");
-  await page.getByRole("button", { name: "Ada asks for picture 1" }).last().press("Enter");
+  await ask("picture 1");
   const messages = page.locator(".cdn .tokens .press");
   await messages.first().focus();
   await page.keyboard.press("ArrowRight");

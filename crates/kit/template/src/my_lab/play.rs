@@ -40,19 +40,20 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let charges = since.clone().filter(|fact| matches!(fact, Fact::Charged { .. })).count();
     let ignored = since.filter(|fact| matches!(fact, Fact::Ignored { .. })).count();
     let (&Fact::Asked { id } | &Fact::Resent { id }) = press else { return None };
-    let expected = usize::from(matches!(press, Fact::Asked { .. }));
+    let (who, expected) =
+        if *press == (Fact::Asked { id }) { ("The client", 1) } else { ("You", 0) };
     Some(if !frame.event_queue.is_empty() {
         Outcome::pending(&format!("Payment {id} is under way."))
     } else if charges > expected {
         Outcome::new(
             Tone::Lost,
-            &format!("The client resent payment {id}, and the server charged it again."),
+            &format!("{who} resent payment {id}, and the server charged it again."),
         )
     } else if ignored > 0 {
         Outcome::new(
             Tone::Ok,
             &format!(
-                "The client resent payment {id}. The server knew its id, and ignored the duplicate."
+                "{who} resent payment {id}. The server knew its id, and ignored the duplicate."
             ),
         )
     } else {

@@ -53,7 +53,11 @@ fn each_ordinary_button_is_offered_soon(entry: &'static Entry) {
             if missing.is_empty() {
                 return;
             }
-            run.advance(Time::END, 1);
+            // A button may need an earlier press, as a decision needs votes.
+            match offers.iter().flatten().next().filter(|_| entry.waits_for_user(run.machine())) {
+                Some(offer) => run.take(UserAction::Say(offer.text.as_str().into())).unwrap(),
+                None => _ = run.advance(Time::END, 1),
+            }
         }
     }
     panic!("never offered: {missing:?}");
