@@ -54,11 +54,12 @@ test("a message is delivered at once, and what a cache holds is purged, by keys 
   await pause(page);
   const log = page.locator("[role=log]");
   const press = (name) => page.getByRole("button", { name: `${name}. What can be done` }).press("Enter");
-  // A request plays to its outcome. Its line of the log leads back to its start.
+  // A request plays to its outcome. Its first line of the log is one step after its start.
   const ask = async (what) => {
     await press("Ada, Europe");
     await page.getByRole("button", { name: `Ada asks for ${what}` }).last().press("Enter");
     await log.locator("li", { hasText: what }).first().getByRole("button").press("Enter");
+    await page.getByRole("button", { name: "Step back" }).press("Enter");
   };
   await ask("page 2");
   // The first thing that a message’s menu offers is to deliver it.
@@ -74,6 +75,8 @@ test("a message is delivered at once, and what a cache holds is purged, by keys 
   await log.getByText("Every cache is told to remove page 2").waitFor();
   // Many messages have one place in the tab order; arrows go on from there.
   await ask("picture 1");
+  await press("Ada, Europe");
+  await page.getByRole("button", { name: "Ada asks for page 2" }).last().press("Enter");
   const messages = page.locator(".cdn .tokens .press");
   await messages.first().focus();
   await page.keyboard.press("ArrowRight");
