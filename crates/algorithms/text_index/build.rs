@@ -1,5 +1,7 @@
 //! Derives the two small tables of `src/simple.rs` from Unicode's, which take 90 KB of a download.
 
+#![allow(clippy::disallowed_methods, reason = "a build script is no model")]
+
 #[expect(dead_code, reason = "the tables need only the rules for terms")]
 #[path = "src/letters.rs"]
 mod letters;
