@@ -9,6 +9,7 @@
 //! | `article` | the text of a lesson, and what its figures and sequence diagrams show |
 //! | [`guide`] | stories and challenges |
 //! | [`play`] | the tab *Play*: its buttons and fields, its fault, its sentences, and drivers |
+//! | [`fix`] | its choices, and their verdicts |
 //! | [`check`] | small systems, budgets, counterexamples, grids, trials |
 //! | [`measure`] | formulas and tables of many runs |
 //! | [`question`] | the questions of *Check* and *Many runs* |
@@ -21,6 +22,7 @@ pub mod answer;
 pub mod article;
 pub mod check;
 pub mod chunk;
+pub mod fix;
 pub mod golden;
 pub mod guide;
 mod lab;

@@ -14,6 +14,8 @@ pub struct Practice {
     pub task_topic: Option<&'static str>,
     /// The topics whose pictures answer a guess.
     pub guess_topics: &'static [GuessTopic],
+    /// The keys of the challenges that repeat *Fix it*. The tab does not list them, but their links open.
+    pub unlisted: &'static [&'static str],
 }
 
 impl Practice {
@@ -23,6 +25,7 @@ impl Practice {
         scenario: Scenario::new("", &[]),
         task_topic: None,
         guess_topics: &[],
+        unlisted: &[],
     };
 }
 

@@ -1,6 +1,7 @@
 //! A lab's declaration beside its model.
 
 use crate::check::CheckSpec;
+use crate::fix::FixSpec;
 use crate::guide::{Guide, Practice, TextJudge};
 use crate::lab::intake::{Data, Intake};
 use crate::lab::preset::Preset;
@@ -65,6 +66,8 @@ pub struct Spec {
     pub lesson: Lesson,
     /// The tab *Play*.
     pub play: Play,
+    /// Its steps *Fix it* and *Prove it*. A split page has them in a chunk instead: see [`Entry::fix`](crate::Entry::fix).
+    pub fix: &'static FixSpec,
     /// Story, challenges, and what comes after them.
     pub guide: Guide,
     /// What the tab *Practice* has beside those challenges.
@@ -87,6 +90,7 @@ impl Spec {
         presets: &[],
         lesson: Lesson { article: "", sources: &[] },
         play: Play::NONE,
+        fix: &FixSpec::NONE,
         guide: Guide::NONE,
         practice: Practice::NONE,
         questions: Questions::new(&[], &[]),

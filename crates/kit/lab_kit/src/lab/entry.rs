@@ -2,6 +2,7 @@
 
 use crate::check::CheckSpec;
 use crate::chunk::{Chunk, Missing};
+use crate::fix::FixSpec;
 use crate::guide::Guide;
 #[cfg(feature = "view")]
 use crate::guide::TextJudge;
@@ -46,6 +47,8 @@ pub struct Entry {
     searcher: Searcher,
     /// The code that `searcher` leads to, where it is loaded apart.
     search: Option<&'static Chunk<Searcher>>,
+    /// The chunk that has [`Spec::fix`] in its stead, where that is loaded apart.
+    fix_apart: Option<&'static Chunk<&'static FixSpec>>,
     concerns: fn(&dyn Machine, &str) -> bool,
     warning: fn(&dyn Machine, &str) -> Option<String>,
     pub(crate) explain_miss: fn(&dyn Machine, &str) -> Option<String>,
@@ -125,6 +128,7 @@ impl Entry {
             build: build::<L>,
             searcher: World::<L>::SEARCHER,
             search: None,
+            fix_apart: None,
             concerns: concerns::<L>,
             warning: warning::<L>,
             explain_miss: explain_miss::<L>,
@@ -176,6 +180,28 @@ impl Entry {
             search.load(|_| ()).await?;
         }
         Ok(())
+    }
+
+    /// The same lab with its choices in a chunk.
+    #[cfg(feature = "split")]
+    pub const fn with_fix(self, fix: &'static Chunk<&'static FixSpec>) -> Entry {
+        Entry { fix_apart: Some(fix), spec: Spec { fix: &FixSpec::NONE, ..self.spec }, ..self }
+    }
+
+    /// The choices of *Fix it* and their judge, where their code is here.
+    pub fn fix(&self) -> Option<&'static FixSpec> {
+        self.fix_apart.map_or(Some(self.spec.fix), Chunk::here)
+    }
+
+    /// Loads that code.
+    ///
+    /// # Errors
+    /// When it cannot be loaded; asking again tries again.
+    pub async fn load_fix(&self) -> Result<&'static FixSpec, Missing> {
+        match self.fix_apart {
+            Some(chunk) => chunk.load(|_| ()).await,
+            None => Ok(self.spec.fix),
+        }
     }
 
     /// The same lab with its lesson, and what stands below its picture, in a chunk.

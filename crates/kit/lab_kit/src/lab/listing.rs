@@ -65,6 +65,28 @@ macro_rules! chapter {
                 &[$($(#[$only])* $crate::lines!(<super::$folder::$model as $crate::Lab>::SPEC.guide.story)),+];
         }
 
+        #[cfg(test)]
+        mod every_choice {
+            $($(#[$only])*
+            #[test]
+            #[ignore = "searches of seconds, which the stage `choices` runs"]
+            fn $folder() {
+                let entry = $crate::testing::entry::<super::$folder::$model>();
+                $crate::testing::fix::assert_choices(entry, concat!("src/", stringify!($folder), "/fix.txt"));
+            })+
+        }
+        //TMP
+        #[cfg(test)]
+        mod any_press {
+            $($(#[$only])*
+            #[test]
+            #[ignore = "tmp"]
+            fn $folder() {
+                $crate::testing::play::assert_all($crate::testing::entry::<super::$folder::$model>());
+            })+
+        }
+        //TMPEND
+
         /// The labs, in the order of learning.
         pub static LABS: &[$crate::Listing] = &[$($(#[$only])* {
             type Model = $folder::$model;
@@ -96,7 +118,7 @@ macro_rules! entry {
 }
 
 /// The entry of a lab. Its search is a chunk of its own, which only a worker loads. So are its lesson and what
-/// stands below its picture, which a story does not need.
+/// stands below its picture, which a story does not need, and the choices of *Fix it*.
 #[cfg(feature = "split")]
 #[macro_export]
 macro_rules! entry {
@@ -109,7 +131,11 @@ macro_rules! entry {
         static BELOW: $crate::Chunk<(Below, Texts)> = pastey::paste! {
             $crate::chunk!([<page_below_ $chunk>]: (Below, Texts) = (Below::of::<$model>(), const { Texts::of::<$model>() }))
         };
-        $crate::Entry::of::<$model>().with_below(&BELOW).searched_by(&SEARCH, |machine, limits, is_symmetric| {
+        use $crate::fix::FixSpec;
+        static FIX: $crate::Chunk<&'static FixSpec> = pastey::paste! {
+            $crate::chunk!([<page_fix_ $chunk>]: &'static FixSpec = const { <$model as $crate::Lab>::SPEC.fix })
+        };
+        $crate::Entry::of::<$model>().with_below(&BELOW).with_fix(&FIX).searched_by(&SEARCH, |machine, limits, is_symmetric| {
             SEARCH.here().expect("`Entry::load_search` comes first")(machine, limits, is_symmetric)
         })
     }};

@@ -1,5 +1,6 @@
 //! The recipes and runs of a lab's defaults, presets and scenes.
 
+use crate::check::coverage::pairs;
 use crate::{Entry, Preset};
 use kernel::{Recipe, Run, Time, link};
 
@@ -17,6 +18,17 @@ impl Entry {
             .iter()
             .map(|param| correction(param.key).map_or(param.default, |it| it.1))
             .collect()
+    }
+
+    /// Sets the values of a lab's own text such as `lock=row&seats=2`.
+    ///
+    /// # Panics
+    /// When the lab has no such parameter or value.
+    pub(crate) fn set_params(&self, params: &mut [i64], change: &str) {
+        for (key, text) in pairs(change) {
+            let nth = self.params.iter().position(|param| param.key == key).expect(key);
+            params[nth] = self.params[nth].read(text).ok().expect(text);
+        }
     }
 
     /// The recipe of a *scene*: the key of a preset, a link, or both, as in `one-order&style=choreographed`.

@@ -5,7 +5,7 @@
 
 use super::Fault;
 use crate::Entry;
-use kernel::{Machine, Playhead, RecordedInput, Run, Time, UserAction};
+use kernel::{Machine, Playhead, RecordedInput, Run, Time, UserAction, Watch};
 
 /// The way to an instant takes at most so many steps of an ordinary model.
 pub const STEPS_MAX: u64 = 200_000;
@@ -13,6 +13,8 @@ pub const STEPS_MAX: u64 = 200_000;
 const STEPS_LATE: u64 = 64;
 /// The latest press is looked for among so many recorded inputs.
 const INPUTS_OF_FAULT: usize = 16;
+/// A fault sends a typed text within so many of its first inputs.
+const INPUTS_WITH_TEXT: usize = 4;
 
 /// An instant between two steps of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,6 +67,10 @@ impl Portable {
         Some(Portable { user_action, event })
     }
 
+    fn is_request(&self, entry: &Entry) -> bool {
+        matches!(&self.user_action, UserAction::Say(text) if entry.is_request(text))
+    }
+
     /// Its user action on a machine, if it is possible there.
     fn on(&self, machine: &dyn Machine) -> Option<UserAction> {
         let nth = || {
@@ -109,9 +115,21 @@ pub struct Press {
     pub label: String,
     /// The step after which it was made.
     pub step: u64,
+    /// Whether it is *Break it*, or does the same.
+    pub is_fault: bool,
     when: When,
-    /// `None` for *Break it*.
+    /// `None` for a fault that is planned again.
     action: Option<Portable>,
+    /// The text of the first field that such a fault has sent.
+    typed: Option<String>,
+}
+
+impl Press {
+    /// *Break it*, at the outcome of the press before it.
+    pub fn fault(typed: Option<String>) -> Press {
+        let (label, when) = ("Break it".to_owned(), When::AtOutcome(Time::ZERO));
+        Press { label, step: 0, is_fault: true, when, action: None, typed }
+    }
 }
 
 /// When a press was made, seen from the press before it.
@@ -146,40 +164,66 @@ pub fn presses(entry: &Entry, machine: &dyn Machine, mut inputs: &[RecordedInput
             when = When::Later(Instant::of(input, &*machine));
             fault = planned_fault(entry, &*machine, inputs);
         }
+        let (fault, typed) = fault.unzip();
         let (step, count) = (machine.step(), fault.as_ref().map_or(1, |it| it.actions(0).count()));
-        let label = fault.as_ref().map(|fault| fault.label.clone());
+        let (is_fault, action) = (fault.is_some(), Portable::of(&input.user_action, &*machine));
+        // One ordinary request stays the user's own, whatever the fault would send under other parameters.
+        let fault =
+            fault.filter(|_| count > 1 || !action.as_ref().is_some_and(|it| it.is_request(entry)));
+        let action = action.filter(|_| fault.is_none());
+        let label = fault.map(|fault| fault.label);
         let Some(label) = label.or_else(|| machine.describe(&input.user_action).ok()) else {
             break;
         };
-        let action = Portable::of(&input.user_action, &*machine).filter(|_| fault.is_none());
-        presses.push(Press { label, step, when, action });
+        presses.push(Press { label, step, is_fault, when, action, typed: typed.flatten() });
         for input in inputs.split_off(..count).unwrap_or_default() {
-            apply(&mut *machine, input);
+            apply(&mut *machine, input, None);
         }
     }
     presses
 }
 
 /// Plays to a recorded input, and takes it.
-fn apply(machine: &mut dyn Machine, input: &RecordedInput) {
-    machine.advance(Time::END, (input.step - 1).saturating_sub(machine.step()), None);
-    _ = machine.apply(&RecordedInput { at: input.at.max(machine.now()), ..input.clone() }, None);
+pub(super) fn apply(
+    machine: &mut dyn Machine,
+    input: &RecordedInput,
+    mut watch: Option<&mut Watch>,
+) {
+    machine.advance(
+        Time::END,
+        (input.step - 1).saturating_sub(machine.step()),
+        watch.as_deref_mut(),
+    );
+    _ = machine.apply(&RecordedInput { at: input.at.max(machine.now()), ..input.clone() }, watch);
 }
 
-/// The fault of *Break it*, if the inputs begin with it. Ordinary requests alone count as the user's own.
-fn planned_fault(entry: &Entry, machine: &dyn Machine, inputs: &[RecordedInput]) -> Option<Fault> {
-    let fault = entry.fault(machine)?;
-    let inputs = inputs.get(..fault.actions(0).count())?;
-    let recorded = inputs.iter().map(|input| (input.step, &input.user_action));
-    fault.actions(machine.step()).eq(recorded).then_some(())?;
-    let mut scout = machine.fork();
-    let is_fault = |input: &RecordedInput| {
-        scout.advance(Time::END, input.step - 1 - scout.step(), None);
-        let action = Portable::of(&input.user_action, &*scout).map(|it| it.user_action);
-        apply(&mut *scout, input);
-        !matches!(action, Some(UserAction::Say(text)) if entry.is_request(&text))
+/// The fault of *Break it*, if the inputs begin with it, and the text of the first field that it has sent.
+fn planned_fault(
+    entry: &Entry,
+    machine: &dyn Machine,
+    inputs: &[RecordedInput],
+) -> Option<(Fault, Option<String>)> {
+    let plan = |typed: Option<&str>| {
+        let fault = entry.fault_with(machine, typed)?;
+        let inputs = inputs.get(..fault.actions(0).count())?;
+        let recorded = inputs.iter().map(|input| (input.step, &input.user_action));
+        let is_it = !inputs.is_empty() && fault.actions(machine.step()).eq(recorded);
+        is_it.then(|| (fault, typed.map(str::to_owned)))
     };
-    inputs.iter().any(is_fault).then_some(fault)
+    plan(None).or_else(|| {
+        // A typed text stands at the end of an action. Requests alone are the user's own.
+        let next = &inputs[..inputs.len().min(INPUTS_WITH_TEXT)];
+        let texts = Vec::from_iter(next.iter().filter_map(|input| match &input.user_action {
+            UserAction::Say(text) => Some(&**text),
+            _ => None,
+        }));
+        let has_fault = texts.len() < next.len() || texts.iter().any(|it| !entry.is_request(it));
+        (has_fault && !entry.play.fields.is_empty()).then_some(())?;
+        let mut ends = texts
+            .iter()
+            .flat_map(|text| text.match_indices([' ', ':']).take(2).map(|(at, _)| &text[at + 1..]));
+        ends.find_map(|typed| plan(Some(typed)))
+    })
 }
 
 /// What became of replayed presses.
@@ -208,7 +252,9 @@ pub fn replay(entry: &Entry, run: &mut Run, presses: &[Press]) -> Replayed {
         let here = run.playhead();
         let made = match &press.action {
             Some(action) => action.take(run),
-            None => entry.fault(run.machine()).and_then(|fault| fault.take(run).ok()),
+            None => entry
+                .fault_with(run.machine(), press.typed.as_deref())
+                .and_then(|fault| fault.take(run).ok()),
         };
         match made {
             Some(()) => (replayed.last, end) = (Some(here), run.playhead()),

@@ -1,4 +1,4 @@
-//! The tab *Play* and its three steps: use it, break it, prove it.
+//! The tab *Play* and its four steps: use it, break it, fix it, prove it. The last two are in [`fix`](crate::fix).
 //!
 //! A lab declares one [`Play`]. The steps apply to runs that wait for the user. Both the fault and the sentence are
 //! functions of the run alone, so a link shows its reader what its author saw.
@@ -10,6 +10,7 @@ mod extension;
 mod fault;
 mod field;
 pub mod history;
+mod incident;
 mod outcome;
 mod tested;
 
@@ -19,9 +20,11 @@ pub use driver::{AnyDriver, Driver};
 pub use extension::{Extended, Extension, extended};
 pub use fault::{Fault, Script};
 pub use field::{Field, ToAction, Typed};
+pub use incident::Incident;
 pub use outcome::Outcome;
 pub use tested::{Evidence, Tested};
 
+use crate::check::coverage::pairs;
 use crate::guide::Directions;
 use crate::{Entry, Preset};
 use kernel::{Frame, Machine, Model, Recipe, Run, Time, World};
@@ -34,7 +37,8 @@ const SHOWN_MS: f64 = 3_600.0;
 /// A lab's declaration for the tab *Play*.
 #[derive(Clone, Copy, Debug)]
 pub struct Play {
-    /// The key of the preset that the tab opens on: a correct system that waits for the user.
+    /// The key of the preset that the tab opens on. It waits for the user, and its note says which version of the
+    /// system it is.
     pub preset: &'static str,
     /// The key of the preset that plays by itself, which “Let it run” starts.
     pub script: Option<&'static str>,
@@ -70,14 +74,12 @@ pub struct Play {
 
     /// Plays the fault of *Break it*, and returns the label of its button. `None` where it is not possible.
     pub fault: fn(&mut Script) -> Option<String>,
+    /// The version that *Break it* switches to, where the tab opens on a system that survives the fault.
+    pub naive: Option<Naive>,
     /// The actions that repair a fault or end a shortage, in the form of one of [`Play::buttons`]. The first that is on
     /// offer has a button beside the sentence.
     pub repair: &'static str,
 
-    /// The key of the question of *Check* that the third step asks. A lab with an editor has none, and no steps.
-    pub question: &'static str,
-    /// For a lab without *Check*: the lab that has that question, and the question's text.
-    pub checked_in: Option<LabLink>,
     /// What puts each law to the test. Any other law counts as tested from the first step on.
     pub tested: &'static [Tested],
 }
@@ -89,6 +91,15 @@ pub struct Switch {
     pub param: &'static str,
     /// Each value with its label.
     pub values: [(i64, &'static str); 2],
+}
+
+/// A version of a system that engineers really build, and that the fault harms.
+#[derive(Clone, Copy, Debug)]
+pub struct Naive {
+    /// Its parameter values, as in `cursor=off`.
+    pub change: &'static str,
+    /// A sentence that says what it does, and names no fix.
+    pub note: &'static str,
 }
 
 /// A link to another lab.
@@ -119,16 +130,10 @@ impl Play {
         is_idle: None,
         is_used: None,
         fault: |_| None,
+        naive: None,
         repair: "",
-        question: "",
-        checked_in: None,
         tested: &[],
     };
-
-    /// The index of the third step's question among those of *Check*.
-    pub fn question_in(&self, entry: &Entry) -> Option<usize> {
-        entry.questions.check.iter().position(|question| question.key == self.question)
-    }
 
     /// The index of the preset that plays by itself.
     pub fn script_in(&self, entry: &Entry) -> Option<usize> {
@@ -167,9 +172,9 @@ impl Play {
 }
 
 impl Entry {
-    /// The lab's [`Play`], if it has the three steps.
+    /// The lab's [`Play`], if it has the steps. A lab with an editor has none.
     pub fn steps(&self) -> Option<&Play> {
-        Some(&self.play).filter(|play| !play.question.is_empty())
+        Some(&self.play).filter(|play| !play.preset.is_empty() && self.input.document.is_none())
     }
 
     /// The index of the preset that *Play* opens on.
@@ -177,12 +182,32 @@ impl Entry {
         self.presets.iter().position(|preset| preset.key == self.play.preset).unwrap_or(0)
     }
 
+    /// The values of that preset's parameters.
+    pub fn opening_params(&self) -> Vec<i64> {
+        self.recipe(&self.presets[self.play_preset()]).params
+    }
+
+    /// The values of [`Play::naive`], or none.
+    pub(crate) fn naive_change(&self) -> &'static str {
+        self.play.naive.map_or("", |naive| naive.change)
+    }
+
+    /// These values in the naive version, unless the user has changed one that it sets.
+    pub fn naive_params(&self, params: &[i64]) -> Option<Vec<i64>> {
+        let (change, opening) = (self.play.naive?.change, self.opening_params());
+        let is_set = |nth: &usize| pairs(change).any(|(key, _)| key == self.params[*nth].key);
+        (0..params.len()).filter(is_set).all(|nth| params[nth] == opening[nth]).then_some(())?;
+        let mut naive = params.to_vec();
+        self.set_params(&mut naive, change);
+        Some(naive)
+    }
+
     /// The index of the main parameter.
     pub fn main_param(&self) -> Option<usize> {
         self.listed_params.iter().position(|param| param.key == self.play.param)
     }
 
-    /// Whether nothing happens to a machine until a user acts, in a lab with the three steps.
+    /// Whether nothing happens to a machine until a user acts, in a lab with the steps.
     pub fn waits_for_user(&self, machine: &dyn Machine) -> bool {
         let is_idle = || self.play.is_idle.is_some_and(|is_idle| is_idle(machine));
         self.steps().is_some()

@@ -1,5 +1,6 @@
 //! Helpers for a lab's unit tests.
 
+pub mod fix;
 pub mod play;
 mod sample;
 mod transcript;

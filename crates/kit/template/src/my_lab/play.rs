@@ -14,7 +14,6 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
-    question: "lost",
     tested: &[Tested { law: ONCE, by: &[Evidence::Seen(DONE)] }],
     ..Play::NONE
 };

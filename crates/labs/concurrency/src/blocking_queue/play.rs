@@ -17,7 +17,6 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
-    question: "killed",
     tested: super::story::TESTED,
     ..Play::NONE
 };

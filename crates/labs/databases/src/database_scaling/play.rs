@@ -28,7 +28,6 @@ pub const PLAY: Play = Play {
     refusal,
     is_idle: Some(is_idle),
     fault,
-    question: "own-write",
     tested: super::story::TESTED,
     ..Play::NONE
 };

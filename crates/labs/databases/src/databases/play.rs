@@ -32,7 +32,6 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
-    question: "same-answer",
     tested: super::story::TESTED,
     ..Play::NONE
 };

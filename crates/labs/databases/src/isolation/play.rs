@@ -25,7 +25,6 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
-    question: "lost-update",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -18,7 +18,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "go-back",
-    question: "seven-steps",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -34,7 +34,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "end-deadlock:",
-    question: "deadlock",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -38,7 +38,6 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
-    question: "durable",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -17,7 +17,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "mend |restart |quicken ",
-    question: "lost",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -18,7 +18,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "resume|heal",
-    question: "slow",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -22,7 +22,6 @@ pub const PLAY: Play = Play {
     outcome: outcome::outcome,
     fault,
     repair: "restart |reconnect ",
-    question: "lost",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -17,7 +17,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "restart ",
-    question: "move",
     tested: super::story::TESTED,
     ..Play::NONE
 };

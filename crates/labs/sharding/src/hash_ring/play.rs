@@ -27,7 +27,6 @@ pub const PLAY: Play = Play {
     outcome,
     fault,
     repair: "revive:",
-    question: "crash",
     tested: super::story::TESTED,
     ..Play::NONE
 };

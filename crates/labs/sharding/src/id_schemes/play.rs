@@ -17,7 +17,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "restart |connect |set-right ",
-    question: "counter",
     tested: super::story::TESTED,
     ..Play::NONE
 };

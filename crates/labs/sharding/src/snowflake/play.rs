@@ -19,7 +19,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "restart:|thaw:|number:|sync:",
-    question: "shared-id",
     tested: super::story::TESTED,
     ..Play::NONE
 };

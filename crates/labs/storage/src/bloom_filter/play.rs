@@ -40,7 +40,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "rebuild",
-    question: "false-positive",
     tested: super::story::TESTED,
     ..Play::NONE
 };

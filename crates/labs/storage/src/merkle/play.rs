@@ -23,7 +23,6 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
-    question: "overlooked",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -36,7 +36,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "unstuff",
-    question: "stuffing",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -25,7 +25,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "invalidate",
-    question: "stale",
     tested: super::story::TESTED,
     ..Play::NONE
 };

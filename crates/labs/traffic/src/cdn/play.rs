@@ -17,7 +17,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "mend|revive |start |free ",
-    question: "old",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -37,7 +37,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "continue|restart ",
-    question: "lost",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -30,7 +30,6 @@ pub const PLAY: Play = Play {
     is_idle: Some(|machine| frame(machine).is_some_and(|frame| is_idle(&frame))),
     fault,
     repair: "restart ",
-    question: "get",
     tested: super::story::TESTED,
     ..Play::NONE
 };

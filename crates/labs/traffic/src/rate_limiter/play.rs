@@ -17,7 +17,6 @@ pub const PLAY: Play = Play {
     outcome,
     is_idle: Some(|machine| frame(machine).is_some_and(|frame| is_idle(&frame))),
     fault,
-    question: "fixed-window",
     tested: super::story::TESTED,
     ..Play::NONE
 };

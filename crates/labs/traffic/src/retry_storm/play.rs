@@ -24,7 +24,6 @@ pub const PLAY: Play = Play {
         (action == Action::Series.text()).then(|| why.to_owned())
     },
     fault,
-    question: "wasted",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -9,7 +9,7 @@ use crate::shop::{self, COORDINATOR, CustomerFact, Number, Order, served};
 use crate::two_phase_commit::rules::TwoPhase;
 use crate::{saga, three_phase_commit, two_phase_commit};
 use kernel::{Frame, Machine, Model, Tone};
-use lab_kit::play::{LabLink, Outcome, Play, Script, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
     preset: "by-hand",
@@ -20,11 +20,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: play::REPAIR,
-    question: "half-done",
-    checked_in: Some(LabLink {
-        slug: "two-phase-commit",
-        text: two_phase_commit::HALF_DONE_QUESTION,
-    }),
     tested: super::story::TESTED,
     ..Play::NONE
 };

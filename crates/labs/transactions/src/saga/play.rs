@@ -20,7 +20,6 @@ pub const PLAY: Play = Play {
     refusal: play::refusal::<Sagas>,
     fault,
     repair: play::REPAIR,
-    question: "ends",
     tested: super::story::TESTED,
     ..Play::NONE
 };

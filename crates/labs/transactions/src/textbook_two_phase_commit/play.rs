@@ -14,7 +14,6 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
-    question: "disagree",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -20,7 +20,6 @@ pub const PLAY: Play = Play {
     refusal: play::refusal::<ThreePhase>,
     fault,
     repair: play::REPAIR,
-    question: "blocked",
     tested: super::story::TESTED,
     ..Play::NONE
 };

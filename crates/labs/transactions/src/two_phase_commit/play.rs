@@ -19,7 +19,6 @@ pub const PLAY: Play = Play {
     refusal: play::refusal::<TwoPhase>,
     fault,
     repair: play::REPAIR,
-    question: "blocked",
     tested: super::story::TESTED,
     ..Play::NONE
 };

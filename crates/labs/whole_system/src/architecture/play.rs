@@ -23,7 +23,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "restart ",
-    question: "single-points",
     tested: super::story::TESTED,
     ..Play::NONE
 };

@@ -20,7 +20,6 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
-    question: "interpreter-lock",
     tested: crate::threads::story::TESTED,
     ..Play::NONE
 };

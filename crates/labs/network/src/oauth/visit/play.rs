@@ -28,7 +28,6 @@ pub const PLAY: Play = Play {
     refusal,
     is_used: Some(is_logged_in),
     fault,
-    question: "stolen-code",
     tested: crate::oauth::story::TESTED,
     ..Play::NONE
 };

@@ -24,7 +24,6 @@ pub const PLAY: Play = Play {
     }],
     outcome,
     fault,
-    question: "loss",
     tested: crate::transport::story::TESTED,
     ..Play::NONE
 };

@@ -21,7 +21,6 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
-    question: "disconnect",
     tested: crate::websocket::story::TESTED,
     ..Play::NONE
 };

@@ -32,7 +32,6 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
-    question: "pause",
     tested: crate::distributed_locks::story::TESTED,
     ..Play::NONE
 };

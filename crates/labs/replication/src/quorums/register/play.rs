@@ -24,7 +24,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "restart |heal ",
-    question: "stale",
     tested: crate::quorums::story::TESTED,
     ..Play::NONE
 };

@@ -25,7 +25,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "restart |reconnect ",
-    question: "lost",
     tested: crate::raft_election::story::TESTED,
     ..Play::NONE
 };

@@ -20,7 +20,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "restart ",
-    question: "no-controller",
     tested: crate::zookeeper::story::TESTED,
     ..Play::NONE
 };

@@ -33,7 +33,6 @@ pub const PLAY: Play = Play {
     refusal,
     fault,
     repair: "restore",
-    question: "evict",
     tested: crate::btree_index::story::TESTED,
     ..Play::NONE
 };

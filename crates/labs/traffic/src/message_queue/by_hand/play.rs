@@ -30,7 +30,6 @@ pub const PLAY: Play = Play {
         matches!(ByHand::read(action), Some(Press::Crash { .. })).then(|| why.to_owned())
     },
     fault,
-    question: "lost",
     tested: crate::message_queue::story::TESTED,
     ..Play::NONE
 };

@@ -1,0 +1,197 @@
+//! Many runs as the judge of a choice. All choices get the same seeds.
+
+use super::system::System;
+use super::{FixSpec, Form, Report, Row, Standing};
+use crate::Entry;
+use crate::measure::numbers::counted;
+use crate::measure::sheet::Sheet;
+use crate::question::{Measure, Quantity};
+use kernel::Machine;
+use kernel::sweep::{Chunk, Length, Plan, Table, Work};
+
+/// A measurement of the harm of *Break it*.
+#[derive(Clone, Copy, Debug)]
+pub struct Measurement {
+    /// A question that the quantity answers: “How many requests fail?”.
+    pub question: &'static str,
+    /// The workload and the fault, as a scene. Without a preset it changes the opening of *Play*. The learner's choice,
+    /// and the values that the learner has changed, overrule it.
+    pub scene: &'static str,
+    /// That system, in words that follow “For”.
+    pub system: &'static str,
+    /// The number of runs of each choice.
+    pub seeds: u32,
+    /// How much of each run is measured, unless it is the lab's usual length.
+    pub length: Option<Length>,
+    /// The harm's name and unit.
+    pub quantity: Quantity,
+    /// Its value in one run.
+    pub measure: Measure,
+    /// What a good choice reaches, in the unit of the quantity.
+    pub target: Target,
+    /// What a choice pays for that.
+    pub price: Option<Price>,
+}
+
+/// The bound on a mean.
+#[derive(Clone, Copy, Debug)]
+pub enum Target {
+    /// Less is better.
+    AtMost(f64),
+    /// More is better.
+    AtLeast(f64),
+}
+
+/// A second quantity of a measurement.
+#[derive(Clone, Copy, Debug)]
+pub struct Price {
+    /// Its name and unit.
+    pub quantity: Quantity,
+    /// Its value in one run.
+    pub measure: Measure,
+    /// What a good choice must keep to, so that giving up the work is no fix.
+    pub limit: Option<Target>,
+}
+
+impl Target {
+    fn is_met(self, value: Option<f64>) -> bool {
+        value.is_some_and(|value| match self {
+            Target::AtMost(bound) => value <= bound,
+            Target::AtLeast(bound) => value >= bound,
+        })
+    }
+
+    fn write(self, quantity: Quantity) -> String {
+        let (side, bound) = match self {
+            Target::AtMost(bound) => ("at most", bound),
+            Target::AtLeast(bound) => ("at least", bound),
+        };
+        format!("{} {side} {}", quantity.title, quantity.write(bound))
+    }
+}
+
+/// The runs of one system.
+struct Candidate {
+    label: &'static str,
+    is_own: bool,
+    plan: Plan,
+    table: Table,
+    machine: Box<dyn Machine>,
+}
+
+/// A measurement under way.
+pub(super) struct Measuring {
+    entry: &'static Entry,
+    measurement: Measurement,
+    system: String,
+    candidates: Vec<Candidate>,
+    /// How many runs are done.
+    done: u32,
+}
+
+impl Measuring {
+    /// The other choices are measured only once the learner has changed something.
+    pub fn new(
+        entry: &'static Entry,
+        spec: &FixSpec,
+        measurement: Measurement,
+        params: &[i64],
+    ) -> Result<Measuring, String> {
+        let unchanged = if spec.form == Form::Rule { "With all rules" } else { "No change" };
+        let mut systems = vec![(unchanged, spec.with_choice(entry, params, None))];
+        if systems[0].1 != params {
+            let of_choice =
+                |nth: usize| (spec.choices[nth].text, spec.with_choice(entry, params, Some(nth)));
+            systems.extend((0..spec.choices.len()).map(of_choice));
+        }
+        if systems.iter().all(|(_, other)| other != params) {
+            systems.push(("Your parameters", params.to_vec()));
+        }
+        let Measurement { scene, system: words, seeds, length, measure, price, .. } = measurement;
+        let mut measures = [measure].into_iter().chain(price.map(|price| price.measure));
+        let judges = measures.any(|measure| matches!(measure, Measure::Broken(_)));
+        let candidate = |(label, own): (&'static str, Vec<i64>)| {
+            let recipe = System::new(entry, spec, (scene, words), &own)?.recipe;
+            let length = length.unwrap_or(entry.measure.length);
+            let plan = Plan::new(recipe, length, Vec::new(), seeds, judges)
+                .map_err(|why| why.to_string())?;
+            let machine = entry.machine(&plan.recipe(0, 0), None).map_err(|why| why.to_string())?;
+            let table = Table::new(&plan, machine.metrics().len());
+            Ok(Candidate { label, is_own: own == params, plan, table, machine })
+        };
+        let candidates = systems.into_iter().map(candidate).collect::<Result<_, String>>()?;
+        let system = System::new(entry, spec, (scene, words), params)?.words;
+        Ok(Measuring { entry, measurement, system, candidates, done: 0 })
+    }
+
+    /// Plays one run of each system in turn; false when all are done.
+    pub fn advance(&mut self) -> bool {
+        let count = self.candidates.len() as u32;
+        if self.done < count * self.measurement.seeds {
+            let Candidate { plan, table, machine, .. } =
+                &mut self.candidates[(self.done % count) as usize];
+            let chunk = Chunk { point: 0, first: self.done / count, runs: 1 };
+            let mut work = Work::new(plan, chunk, &**machine);
+            while !work.advance(u64::MAX) {}
+            table.put(chunk, &work.finish());
+            self.done += 1;
+        }
+        self.done < count * self.measurement.seeds
+    }
+
+    pub fn report(self) -> Report {
+        let Measurement { quantity, measure, target, price, .. } = self.measurement;
+        let mean = |it: &Candidate, measure: Measure, quantity: Quantity| {
+            let sheet = Sheet::new(self.entry, &it.plan, &it.table, &*it.machine);
+            measure.mean(&sheet, 0).map(|mean| mean * quantity.factor)
+        };
+        let write = |quantity: Quantity, value: Option<f64>| {
+            value.map_or("–".to_owned(), |it| quantity.write(it))
+        };
+        let greatest = self
+            .candidates
+            .iter()
+            .filter_map(|it| mean(it, measure, quantity))
+            .fold(f64::MIN_POSITIVE, f64::max);
+        let rows = Vec::from_iter(self.candidates.iter().map(|it| {
+            let value = mean(it, measure, quantity);
+            let paid = price.map(|price| (price, mean(it, price.measure, price.quantity)));
+            let is_affordable =
+                paid.is_none_or(|(price, paid)| price.limit.is_none_or(|limit| limit.is_met(paid)));
+            Row {
+                label: it.label.to_owned(),
+                value: write(quantity, value),
+                share: value.unwrap_or(0.0) / greatest,
+                price: paid.map_or_else(String::new, |(price, paid)| {
+                    format!("{}: {}", price.quantity.title, write(price.quantity, paid))
+                }),
+                meets_target: target.is_met(value) && is_affordable,
+                is_own: it.is_own,
+            }
+        }));
+        let own = rows.iter().find(|row| row.is_own);
+        let standing = if own.is_some_and(|row| row.meets_target) {
+            Standing::Meets
+        } else {
+            Standing::Misses
+        };
+        let limit = price.and_then(|price| Some(price.limit?.write(price.quantity)));
+        let targets =
+            Vec::from_iter([target.write(quantity)].into_iter().chain(limit)).join(", and ");
+        let runs = counted(u64::from(self.done) / rows.len() as u64, "run");
+        Report {
+            standing,
+            headline: format!(
+                "Measured: {}. It {}.",
+                own.map_or("–", |row| &row.value),
+                standing.label()
+            ),
+            scope: format!(
+                "Target: {targets}. For {}: the mean of {runs}, on the same seeds.",
+                self.system
+            ),
+            rows,
+            ..Report::default()
+        }
+    }
+}
