@@ -36,6 +36,7 @@ pub(super) const COVERAGE: Coverage = Coverage {
         .needs("servers=2"),
         Mistake::new("mistake=every-room", "none", "The server broadcasts to all rooms.")
             .needs("rooms=2"),
+        Mistake::new("after-a-cut=never-again", "same-number", "A client never resends a message."),
     ],
     ..Coverage::NONE
 };

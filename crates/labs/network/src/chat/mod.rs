@@ -1,8 +1,8 @@
 //! A chat room: one stream of messages for everybody in it.
 //!
 //! Read the algorithm first: `params.rs`, `messages.rs`, `state.rs`, `client.rs`, `server.rs`, `model.rs`, `history.rs`
-//! and `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `play.rs`, `story.rs`, `questions.rs`,
-//! `lesson.md`, `view/` and `real/`.
+//! and `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `play.rs`, `fix.rs`, `story.rs`,
+//! `questions.rs`, `lesson.md`, `view/` and `real/`.
 
 // The algorithm.
 mod action;
@@ -22,6 +22,7 @@ mod state;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod grids;
 mod inspect;
 mod metrics;

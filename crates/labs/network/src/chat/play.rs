@@ -1,4 +1,4 @@
-//! The three steps of *Play*: send a message, crash its server, and ask whether a crash can lose one.
+//! The first two steps of *Play*: send a message, and crash its server under a client that sends it only once.
 
 use super::action::{Action, PENDING};
 use super::fact::Fact;
@@ -7,15 +7,19 @@ use super::state::{Name, State};
 use super::words::{self, person, server, text};
 use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::list;
-use lab_kit::play::{Outcome, Play, Script, facts, frame};
+use lab_kit::play::{Naive, Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
     preset: "send",
-    param: "after-a-cut",
+    param: "people",
     buttons: &["say 1", "say 2"],
     outcome,
     refusal,
     fault,
+    naive: Some(Naive {
+        change: "after-a-cut=never-again",
+        note: "On a client that sends a message and forgets it.",
+    }),
     repair: "mend |restart |quicken ",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -152,9 +156,7 @@ fn of_message(frame: &Frame<'_, Chat>, name: Name) -> Outcome {
     } else if has(&Fact::Lost(name)) {
         (
             Tone::Lost,
-            format!(
-                "{author} has lost {it}: it was never stored, and the client does not resend it."
-            ),
+            format!("{author} has lost {it}: the log never stored it, so nobody will see it."),
         )
     } else if !state.log(name.0).holds(name) {
         let link = state.person(name.0).link.as_ref();

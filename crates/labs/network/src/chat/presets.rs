@@ -7,8 +7,8 @@ lab_kit::presets! { super::params::PARAMS;
          clients reconnect to the other server, receive what they missed, and resend what may have \
          been lost.";
     "send", "Send a message", "people=2&talk=0&seed=1",
-        "A server stores each message in the room’s log, and then broadcasts it. Send some, then break a connection: \
-         no message is lost or shown twice.";
+        "A server stores each message in the room’s log, and then broadcasts it. Send one, and watch it \
+         travel from Ada to Bob.";
     "one-server", "One server, one disk", "servers=1&seed=2",
         "Nobody receives a message before it is on the disk. Crash the server at any moment: every \
          acknowledged message is still there when it is back.";
@@ -25,7 +25,7 @@ lab_kit::presets! { super::params::PARAMS;
     ["After a broken connection"]
     "never-again", "Never resent", "people=2&talk=0&servers=1&after-a-cut=never-again&seed=1",
         "Ada’s connection breaks while her message is on its way, and her client never resends it. \
-         The message is lost. No property is violated, because the server never acknowledged the message.",
+         The message is lost, though the server has kept its promise: it never acknowledged the message.",
         &[(1, 0, "say 1"), (2, 300_000, "cut 1"), (3, 350_000, "say 2"), (4, 400_000, "say 2")];
     "new-number", "Resent, seen twice",
         "people=2&talk=0&servers=1&storing=1500&after-a-cut=new-number&seed=1&cues=A_.cuyoF_A2_\

@@ -23,6 +23,9 @@ pub const ALL_HEARD: &str = "In the end everyone has seen every stored message";
 /// Only in the model: a journal is about one room.
 pub const WITHIN: &str = "Nobody sees a message from another room";
 
+/// Only in the model: a message that nobody has stored is still with its author or on a server, acknowledged or not.
+pub const NOTHING_LOST: &str = "No message is lost";
+
 /// The properties of one room, in the order in which the page lists them.
 pub const PROMISES: [&str; 5] = [SAME_ORDER, NO_DOUBLE, NO_LOSS, NO_GAP, ALL_HEARD];
 
@@ -55,6 +58,7 @@ pub(super) const LAWS: &[Law<Chat>] = &[
             seen(crashed && state.people.iter().any(|person| !person.seen.is_empty()))
         },
     ),
+    Law::always_told(NOTHING_LOST, nothing_lost),
 ];
 
 fn seen(is_seen: bool) -> Holds {
@@ -133,6 +137,16 @@ fn no_loss(_: &Chat, state: &State, _: &Bag<'_, Event>) -> Holds {
         }
         None => Ok(()),
     }
+}
+
+fn nothing_lost(_: &Chat, _: &State, facts: &[Fact]) -> Holds {
+    facts.iter().try_for_each(|fact| match *fact {
+        Fact::Lost(name) => {
+            let (name, author) = (short_name(name), person(name.0));
+            Err(format!("{name} is not stored, and {author}’s client has dropped it").into())
+        }
+        _ => Ok(()),
+    })
 }
 
 fn no_gap(_: &Chat, _: &State, facts: &[Fact]) -> Holds {

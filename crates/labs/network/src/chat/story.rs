@@ -2,13 +2,13 @@
 
 use super::lesson;
 use super::model::{Chat, Policy};
-use super::properties::{NO_DOUBLE, NO_GAP, NO_LOSS, RECOGNISED, SAME_ORDER, WITHIN};
+use super::properties::{NO_DOUBLE, NO_GAP, NO_LOSS, NOTHING_LOST, RECOGNISED, SAME_ORDER, WITHIN};
 use lab_kit::guide::Go::{Clock, Do, Events, From, Judged, Main, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Hazard, Look, Practice, Safeguard, Scenario, Stop,
     Task, Work,
 };
-use lab_kit::play::Evidence::Seen;
+use lab_kit::play::Evidence::{Marked, Seen};
 use lab_kit::play::Tested;
 
 /// A1 has reached the server when the connection breaks, and A2 has not.
@@ -247,7 +247,8 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
     Safeguard {
         under: "after-a-cut=never-again",
-        say: "The server acknowledges only what is stored. Other messages may be lost, but no property covers them.",
+        say: "The server acknowledges only what is stored. But this client never resends, so a fault can lose any \
+              other message.",
         offer: "Acknowledge before storing",
         without: EARLY,
     },
@@ -275,6 +276,7 @@ pub(super) const TESTED: &[Tested] = &[
     },
     Tested { law: NO_GAP, by: &[Seen("A client reconnects and receives missed messages")] },
     Tested { law: WITHIN, by: &[Seen("Every room has a stored message")] },
+    Tested { law: NOTHING_LOST, by: &[Marked("is disconnected"), Marked("crashes")] },
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
@@ -287,6 +289,7 @@ pub(super) const PRACTICE: Practice = Practice {
         "Losses without resending",
     ],
     scenario: Scenario::new("people rooms talk latency storing", &[Work::Count("stream")]),
+    unlisted: &["exactly-once"],
     ..Practice::NONE
 };
 

@@ -1,7 +1,7 @@
 //! What the lab claims of itself.
 
 use super::properties;
-use lab_kit::check::Trial::{self, AllSeen, Counted, Grids, Shortest};
+use lab_kit::check::Trial::{self, AllSeen, Broken, Counted, Grids, Shortest};
 
 const A_CUT: &str = "chat messages=2&broken connections=1";
 
@@ -15,7 +15,6 @@ pub(super) const TRIALS: &[Trial] = &[
     ),
     Counted("by-hand&held=1", "chat messages=2&broken connections=2", [17_486, 52_549, 22, 4]),
     Counted("by-hand&outbox=1", "chat messages=3&slow readers=1", [5_004, 15_525, 17, 3]),
-    Counted("never-again", A_CUT, [1_528, 3_357, 14, 3]),
     Counted("two-by-hand", "chat messages=2", [327, 691, 15, 2]),
     Counted("two-by-hand", A_CUT, [21_380, 62_511, 23, 4]),
     Counted(
@@ -51,5 +50,6 @@ pub(super) const TRIALS: &[Trial] = &[
         true,
     ),
     Shortest("every-room", "chat messages=1", properties::WITHIN, 4, true),
+    Broken("never-again", A_CUT, properties::NOTHING_LOST, 2),
     Grids(&[762, 13_350, 760, 5_812]),
 ];

@@ -33,6 +33,9 @@ lab_kit::presets! { Login::PARAMS;
     "downgrade", "PKCE left out by the attacker", "leak=nothing&state=off&pkce=s256&seed=1",
         "Mallory gets a code without a challenge. Accounts then ignores the verifier.",
         &[(6, 4_600_000, "authorize none"), (8, 5_100_000, "lure mallory mallory")];
+    "basic-login", "A basic login", "state=off&pkce=off&by-hand=on&seed=1",
+        "The site Photos wants data from your account at the site Accounts, but must not see your password. \
+         This is the bare code flow. Press “Log in”.";
 
     ["Where state and PKCE fail"]
     "leaked-request", "The request leaks", "leak=request&seed=1",
@@ -200,6 +203,7 @@ impl Lab for Login {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::visit::PLAY,
+        fix: &super::fix::FIX,
         guide: GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

@@ -5,8 +5,8 @@
 //! code flow, and `bearer` those of requests that carry a password or a token.
 //!
 //! Read the algorithm first: `params.rs`, `messages.rs`, `state.rs`, `policy.rs`, `flow.rs`, `bearer.rs`, `model.rs`,
-//! `history.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `story.rs`, `questions.rs`, `lesson.md`,
-//! `view/` and `real/`.
+//! `history.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `fix.rs`, `story.rs`, `questions.rs`,
+//! `lesson.md`, `view/` and `real/`.
 
 // The algorithm.
 mod bearer;
@@ -28,6 +28,7 @@ mod step;
 
 // The teaching.
 mod card;
+mod fix;
 mod grids;
 mod questions;
 #[cfg(feature = "view")]

@@ -297,6 +297,6 @@ pub const GUIDE: Guide = Guide {
         expiry_shield("login=token"),
         expiry_shield("login=single-sign-on"),
     ],
-    paced: &["log-in"],
+    paced: &["log-in", "basic-login"],
     ..lesson::GUIDE
 };

@@ -66,6 +66,7 @@ impl Lab for Transport {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::own_words::PLAY,
+        fix: &super::fix::FIX,
         guide: GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

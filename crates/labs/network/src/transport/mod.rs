@@ -7,8 +7,8 @@
 //! - [`call`] connects two browsers through their [`router`]s, as WebRTC does.
 //!
 //! Read the algorithm first: `params.rs`, `packet.rs`, `sender.rs`, `receiver.rs`, `router.rs`, `transfer.rs`,
-//! `model.rs`, `history.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `story.rs`, `questions.rs`,
-//! `lesson.md`, `view/` and `real/`.
+//! `model.rs`, `history.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `fix.rs`, `story.rs`,
+//! `questions.rs`, `lesson.md`, `view/` and `real/`.
 
 // The algorithm.
 mod alternating_bit;
@@ -27,6 +27,7 @@ mod transfer;
 
 // The teaching.
 mod card;
+mod fix;
 mod metrics;
 mod own_words;
 mod questions;

@@ -47,6 +47,8 @@ kernel::choices! {
         IgnoreWindow = "ignore-window",
         /// The server opens a connection for each SYN.
         TwoWayHandshake = "two-way-handshake",
+        /// Once the connection is open, only duplicate acknowledgements cause a resend.
+        NoDataTimeout = "no-data-timeout",
     }
 }
 
@@ -67,7 +69,7 @@ kernel::params! {
         major window: u32 = 4, Log(1, 512), "Receive window", "packets";
         /// A rule of TCP that is left out on purpose.
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
-            labels: &["none", "no resend", "ignores the window", "two-way handshake"];
+            labels: &["none", "no resend", "ignores the window", "two-way handshake", "no timeout for data"];
         /// How many packets the client has to send. A packet of a file has 1,460 bytes.
         minor packets: u32 = 7, Log(1, 10_000), "Packets";
         /// How long a packet and its acknowledgement take together (RTT).

@@ -232,7 +232,12 @@ impl Step<'_, '_> {
         self.cx.cancel(&Event::TimeOut);
         let Transfer { sender, written, pace, .. } = &*self.state;
         let is_waiting = !sender.is_open || sender.acknowledged < *written;
-        if is_waiting && self.lab.mistake != Mistake::NoResend {
+        let has_timer = match self.lab.mistake {
+            Mistake::NoResend => false,
+            Mistake::NoDataTimeout => !sender.is_open,
+            _ => true,
+        };
+        if is_waiting && has_timer {
             self.cx.after(self.lab.time_out(pace.0.expired), Event::TimeOut);
         }
     }

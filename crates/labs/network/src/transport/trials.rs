@@ -39,6 +39,11 @@ pub const COVERAGE: Coverage = Coverage {
             "The server opens a connection for any SYN.",
         ),
         Mistake::new(
+            "mistake=no-data-timeout",
+            "none",
+            "The client resends data only after three duplicate acknowledgements.",
+        ),
+        Mistake::new(
             "sequence-bits=1&example=sentence|game|file",
             "32",
             "Sequence numbers repeat while an old packet can still arrive.",

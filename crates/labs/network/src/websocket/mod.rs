@@ -16,7 +16,8 @@
 //! the bytes; turn the latency up.
 //!
 //! Read the algorithm first: `params.rs`, `transport.rs`, `wire.rs`, `exchange.rs`, `model.rs` and `properties.rs`. The
-//! teaching builds on it: `card.rs`, `presets.rs`, `story.rs`, `questions.rs`, `lesson.md`, `view/` and `real/`.
+//! teaching builds on it: `card.rs`, `presets.rs`, `fix.rs`, `story.rs`, `questions.rs`, `lesson.md`, `view/` and
+//! `real/`.
 
 // The algorithm.
 mod exchange;
@@ -32,6 +33,7 @@ mod wire;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod formulas;
 mod grids;
 mod metrics;

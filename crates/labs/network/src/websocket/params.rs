@@ -26,7 +26,8 @@ kernel::params! {
         minor cookies: u32 = 200, Range::Linear(0, 4_096), "cookies", "B";
         /// How long the page waits before it opens a broken connection again.
         minor retry: Span = 1_500, Range::Log(100, 20_000), "reconnect delay", "ms";
-        /// Show all four transports, or one alone: model checking of one is much faster.
+        /// Show all four transports, or one alone: model checking of one is much faster. Your own message
+        /// always travels by all four, and this chooses the one that is judged.
         minor way: u32 = 0,
             Range::Choice(&["all", "polling", "long-polling", "events", "websocket"]), "transport",
             labels: &["all four", "polling", "long polling", "server-sent events", "WebSocket"];

@@ -261,6 +261,7 @@ pub(super) const PRACTICE: Practice = Practice {
             frame.model.ways().map(|transport| frame.state.of(transport).down.heard).min()
         })],
     ),
+    unlisted: &["lose-nothing"],
     ..Practice::NONE
 };
 

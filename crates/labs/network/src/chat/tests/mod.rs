@@ -5,7 +5,7 @@ mod scenarios;
 
 use std::collections::BTreeSet;
 
-use kernel::{FaultRates, Model, Recipe, Run, Span, Verdict, World, link};
+use kernel::{FaultRates, Model, Recipe, Run, Span, Time, Verdict, World, link};
 
 use super::journal::{Journal, Line};
 use super::judge;
@@ -15,7 +15,9 @@ use super::properties;
 use super::replay;
 use super::room::{Entry, Position, Resumed};
 use super::state::{PersonId, State, Text};
+use super::trials::TRIALS;
 use ids::written::Id;
+use lab_kit::check::Trial;
 use lab_kit::testing::{Driver, broken};
 
 const LAB: Driver<Chat> = Driver::NEW;
@@ -169,9 +171,29 @@ fn the_judge_finds_what_the_model_broke() {
     }
 }
 
+/// The loss of an acknowledged message is also the loss of a message.
 #[test]
 fn each_mistake_breaks_one_law() {
-    LAB.assert_one_law_each();
+    for trial in TRIALS {
+        let Trial::Shortest(scene, _, law, steps, _) = *trial else { continue };
+        let mut run = LAB.run(LAB.recipe(scene));
+        run.advance(Time::END, steps);
+        let implied = (law == properties::NO_LOSS).then_some(properties::NOTHING_LOST);
+        assert_eq!(broken(&run), Vec::from_iter([law].into_iter().chain(implied)), "{scene}");
+    }
+}
+
+#[test]
+fn a_disconnect_loses_a_message_only_if_it_is_not_stored_and_not_resent() {
+    for (policy, cut_after_ms, laws) in [
+        ("never-again", 300, &[properties::NOTHING_LOST][..]),
+        ("never-again", 950, &[]),
+        ("same-number", 300, &[]),
+    ] {
+        let scene = format!("by-hand&cues=&after-a-cut={policy}");
+        let run = LAB.scripted(&scene, &[("say 1", cut_after_ms), ("cut 1", 60_000)]);
+        assert_eq!(broken(&run), laws, "{policy}, {cut_after_ms} ms");
+    }
 }
 
 /// A slow reader sends a message. Before the reader gets it back, it leaves the log and the other's view.

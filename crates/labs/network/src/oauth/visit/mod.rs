@@ -118,12 +118,7 @@ impl Extension for Visit {
     type Action = Press;
 
     fn build(params: &[i64]) -> Result<Login, String> {
-        Ok(Login {
-            login: Method::CodeFlow,
-            leak: Leak::Nothing,
-            state: true,
-            ..Login::read(params)
-        })
+        Ok(Login { login: Method::CodeFlow, leak: Leak::Nothing, ..Login::read(params) })
     }
 
     fn start(_: &Login) -> (State, Vec<(Span, Event)>) {

@@ -1,4 +1,4 @@
-//! The three steps of *Play*: log in, let Mallory steal the code, and ask whether she can use it.
+//! The first two steps of *Play*: log in without state and PKCE, and let Mallory steal the code.
 
 use super::{EXAMPLE, Latest, NAME_MAX, Page, Press, Visit, fits};
 use crate::oauth::messages::Action;
@@ -12,10 +12,10 @@ use lab_kit::play::{
 };
 
 pub const PLAY: Play = Play {
-    preset: "log-in",
+    preset: "basic-login",
     script: Some("code-flow"),
-    param: "pkce",
-    by_hand_params: &["pkce", "client"],
+    param: "client",
+    by_hand_params: &["client", "pkce", "state"],
     driver: Some(AnyDriver::of::<Extended<Visit>>()),
     buttons: &["allow|exchange|read-contacts", "deny|read-mail"],
     fields: &[Field {
@@ -171,12 +171,15 @@ fn of_theft(name: &str, lab: &Login, refusal: Option<Refusal>) -> (Tone, String)
         (Some(why), _) => (Tone::Ok, ["but Accounts refused it: ", why.words()].concat()),
         (None, Client::Public) => (
             Tone::Lost,
-            "and exchanged it for a token. Without PKCE or a client secret, the code alone is enough".into(),
+            "and exchanged it for a token. Accounts asked her for nothing but the code".into(),
         ),
-        (None, Client::Confidential) => (
-            Tone::Lost,
-            ["and is logged in as ", name, ". Without PKCE, a code works in any browser’s login"].concat(),
-        ),
+        (None, Client::Confidential) => {
+            let how = match lab.state {
+                true => "She brought it to Photos with the valid state of her own login",
+                false => "She brought it to Photos first, and Photos exchanged it for a token",
+            };
+            (Tone::Lost, format!("and is logged in as {name}. {how}"))
+        }
     };
     (tone, format!("The attacker Mallory stole {name}’s code, {result}."))
 }

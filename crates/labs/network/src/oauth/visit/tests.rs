@@ -48,6 +48,7 @@ fn only_pkce_makes_a_stolen_code_useless() {
         ("log-in", "Accounts refused it. PKCE", &[][..], "logged zoe in"),
         ("log-in&client=public", "Accounts refused it. PKCE", &[], "logged zoe in"),
         ("log-in&pkce=off", "is logged in as zoe", &[NO_TAKEOVER], "the code is used up"),
+        ("basic-login", "She brought it to Photos first", &[NO_TAKEOVER], "the code is used up"),
         ("log-in&pkce=off&client=public", "for a token", &[NO_TOKEN], "the code is used up"),
     ] {
         let run = pressed(scene, &["allow", "steal-code"]);

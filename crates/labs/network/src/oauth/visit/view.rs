@@ -18,6 +18,7 @@ const CODE: &str = "SplxlOBeZQQYbYS6WxSbIA";
 
 struct Browser<'a> {
     visit: &'a Visit,
+    has_state: bool,
     scene: &'a Scene,
     canvas: Canvas,
     /// The page below its heading.
@@ -31,7 +32,7 @@ pub(super) fn picture(visit: &Visit, frame: &Frame<'_, Login>, scene: &Scene) ->
     let top = rect.bottom() + canvas.pick(8.0, 4.0);
     canvas
         .svg(visit.summary(frame.model, frame.state))
-        .child(Browser { visit, scene, canvas, body }.draw(rect))
+        .child(Browser { visit, has_state: frame.model.state, scene, canvas, body }.draw(rect))
         .child(diagram_of_user(frame, canvas, top, &visit.name, visit.has_thief))
         .into()
 }
@@ -39,7 +40,9 @@ pub(super) fn picture(visit: &Visit, frame: &Frame<'_, Login>, scene: &Scene) ->
 impl Browser<'_> {
     fn draw(&self, rect: Rect) -> Tag {
         let Visit { name, page, .. } = self.visit;
-        let code = ["?code=", CODE, "&state=…"].concat();
+        let state = if self.has_state { "&state=…" } else { "" };
+        let (code, denial) =
+            (["?code=", CODE, state].concat(), ["?error=access_denied", state].concat());
         let scopes = "?scope=openid+contacts.read+mail.read&…";
         let (address, query, heading) = match page {
             Page::Home => ("photos.example", "", "Photos: nobody is logged in".into()),
@@ -57,11 +60,7 @@ impl Browser<'_> {
                 ("photos.example/callback", &*code, "Photos exchanges the code…".into())
             }
             Page::LoggedIn => ("photos.example", "", ["✓ Logged in as ", name].concat()),
-            Page::Denied => (
-                "photos.example/callback",
-                "?error=access_denied&state=…",
-                "✕ Consent denied".into(),
-            ),
+            Page::Denied => ("photos.example/callback", &*denial, "✕ Consent denied".into()),
             Page::Failed(_) => ("photos.example/callback", &*code, "✕ The login failed".into()),
         };
         let (is_at_accounts, x) =

@@ -1,8 +1,8 @@
-//! The three steps of *Play*: send some words, lose one, and ask whether losses can stop TCP.
+//! The first two steps of *Play*: send some words, and lose one.
 
 use super::{EXAMPLE, OwnWords, Send, TEXT_MAX, WORDS_MAX, count, fits, word};
 use crate::transport::messages::Action;
-use crate::transport::params::Transport;
+use crate::transport::params::{Mistake, Transport};
 use crate::transport::properties::State;
 use kernel::{Machine, Tone};
 use lab_kit::measure::numbers::{seconds, things};
@@ -76,7 +76,9 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let (read, resent) = (transfer.readers[0].count, history.resent);
     let (tone, text) = if read < parts {
         let missing = word(text, read + 1);
-        let tcp = format!("Without resends, TCP waits for ever for “{missing}” of “{text}”.");
+        let tcp = format!(
+            "TCP waits for ever for “{missing}” of “{text}”, because the client never resends it."
+        );
         (Tone::Lost, format!("UDP delivered {udp}. {tcp}"))
     } else if is_udp_whole && resent == 0 {
         let why = "TCP spends a round trip on its handshake first.";
@@ -89,7 +91,13 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
             0 => "numbers its packets".to_owned(),
             _ => ["resent ", &things(resent, "packet", "packets")].concat(),
         };
-        let tcp = format!("TCP {fix}, and delivered “{text}” after {tcp_took}.");
+        let cause = match frame.model.mistake {
+            Mistake::NoDataTimeout if resent > 0 => {
+                " Duplicate acknowledgements revealed the loss."
+            }
+            _ => "",
+        };
+        let tcp = format!("TCP {fix}, and delivered “{text}” after {tcp_took}.{cause}");
         (Tone::Wait, format!("UDP delivered {udp}. {tcp}"))
     };
     Some(Outcome::new(tone, &text))

@@ -19,6 +19,8 @@ fn udp_skips_a_lost_word_and_tcp_resends_it() {
         ),
         ("send", "lose-1:hello", "UDP delivered nothing. TCP resent 1 packet", &[]),
         ("send&mistake=no-resend", "lose-2:a b c", "TCP waits for ever for “b”", &[ARRIVES]),
+        ("send&mistake=no-data-timeout", "lose-2:a b c d e", "Duplicate acknowledgements", &[]),
+        ("send&mistake=no-data-timeout", "lose-2:a b c d", "waits for ever for “b”", &[ARRIVES]),
     ] {
         let run =
             LAB.scripted(scene, &[("send:an earlier and longer text", 60_000), (action, 60_000)]);

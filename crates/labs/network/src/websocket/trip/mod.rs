@@ -28,6 +28,7 @@ const EXAMPLE: &str = "hello";
 /// The parameters.
 #[derive(Clone, Debug)]
 struct Trips {
+    /// A message travels by all four. [`WebSocket::only`] chooses the one that properties and sentence are about.
     transports: WebSocket,
 }
 
@@ -243,13 +244,13 @@ impl Model for Trips {
 
 impl Driver for Trips {
     fn build(params: &[i64]) -> Result<Trips, String> {
-        Ok(Trips { transports: WebSocket { only: None, ..WebSocket::of(params)? } })
+        Ok(Trips { transports: WebSocket::of(params)? })
     }
 
     fn summary(&self, state: &Option<Trip>) -> String {
         state.as_ref().map_or_else(
             || "A server and a page are connected by polling, long polling, server-sent events and a WebSocket.".into(),
-            |trip| play::of_trip(trip).text,
+            |trip| play::of_trip(self, trip).text,
         )
     }
 

@@ -1,15 +1,15 @@
-//! The three steps of *Play*: send a message, cut its connections, and ask whether a disconnect can lose one.
+//! The first two steps of *Play*: send a message, and cut its connections under a page that sends no cursor.
 
 use super::{EXAMPLE, Send, TEXT_MAX, Trip, Trips, duration, fits, latest_text};
 use crate::websocket::model::{Action, WebSocket};
 use crate::websocket::transport::Transport;
 use kernel::{Machine, Model, Tone};
-use lab_kit::play::{AnyDriver, Field, Outcome, Play, Script, Typed, frame};
+use lab_kit::play::{AnyDriver, Field, Naive, Outcome, Play, Script, Typed, frame};
 
 pub const PLAY: Play = Play {
     preset: "send",
     param: "poll-every",
-    by_hand_params: &["cursor", "poll-every", "latency", "retry", "keep-alive"],
+    by_hand_params: &["cursor", "poll-every", "latency", "retry", "keep-alive", "way"],
     driver: Some(AnyDriver::of::<Trips>()),
     buttons: &["news", "word"],
     fields: &[Field {
@@ -21,6 +21,10 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
+    naive: Some(Naive {
+        change: "cursor=off&way=websocket",
+        note: "On a page that reopens its WebSocket and only listens.",
+    }),
     tested: crate::websocket::story::TESTED,
     ..Play::NONE
 };
@@ -57,33 +61,49 @@ fn refusal(machine: &dyn Machine, _: &str) -> Option<String> {
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
-    frame::<Trips>(machine)?.state.as_ref().map(of_trip)
+    let frame = frame::<Trips>(machine)?;
+    frame.state.as_ref().map(|trip| of_trip(frame.model, trip))
 }
 
-pub(super) fn of_trip(Trip { text, record, underway, .. }: &Trip) -> Outcome {
+pub(super) fn of_trip(lab: &Trips, Trip { text, record, underway, .. }: &Trip) -> Outcome {
     if *underway > 0 {
         return Outcome::pending(&format!("The server sends “{text}” to the page, in four ways."));
     }
-    let (socket, polling) = (record.of(Transport::Socket), record.of(Transport::Polling));
-    let took = duration(socket.took);
-    let (tone, text) = if socket.is_lost {
-        let why = "The page reconnected without a cursor, so the server did not send it again.";
-        (Tone::Lost, format!("The WebSocket broke, and “{text}” is lost. {why}"))
-    } else if socket.was_cut() {
+    let judged = lab.transports.only.unwrap_or(Transport::Socket);
+    let (delivery, connection) = (record.of(judged), connection(judged));
+    let took = duration(delivery.took);
+    let (tone, text) = if delivery.is_lost {
+        let why = "The page reconnected, but the server counts the message as delivered.";
+        (Tone::Lost, format!("{connection} broke, and “{text}” is lost. {why}"))
+    } else if delivery.was_cut() {
         let why = "The page reconnected and named the last message that it had, so the server resent the rest.";
         (
             Tone::Wait,
-            format!("The WebSocket broke with “{text}” in it, yet it arrived after {took}. {why}"),
+            format!("{connection} broke with “{text}” in it, yet it arrived after {took}. {why}"),
         )
+    } else if record.cut.is_some() {
+        let why = format!("The page’s next request fetched it, after {took}.");
+        (Tone::Wait, format!("{connection} broke while “{text}” still waited on the server. {why}"))
     } else {
+        let [socket, polling] =
+            [Transport::Socket, Transport::Polling].map(|it| duration(record.of(it).took));
         let why = "a polled server has to wait until the page asks";
         (
             Tone::Ok,
             format!(
-                "By WebSocket, “{text}” reached the page in {took}. Polling took {}: {why}.",
-                duration(polling.took)
+                "By WebSocket, “{text}” reached the page in {socket}. Polling took {polling}: {why}."
             ),
         )
     };
     Outcome::new(tone, &text)
+}
+
+/// The connection on which the page receives, at the start of a sentence.
+fn connection(transport: Transport) -> &'static str {
+    match transport {
+        Transport::Polling => "The polling connection",
+        Transport::LongPolling => "The long poll",
+        Transport::Events => "The stream of server-sent events",
+        Transport::Socket => "The WebSocket",
+    }
 }

@@ -6,20 +6,23 @@ use crate::websocket::transport::Transport;
 use kernel::{Holds, Law};
 
 pub(super) const LAWS: &[Law<Trips>] = &[
-    Law::always_told(POLLING, |_, _, facts| misses_nothing(&[Transport::Polling], facts)),
-    Law::always_told(LONG_POLLING, |_, _, facts| misses_nothing(&[Transport::LongPolling], facts)),
-    Law::always_told(EVENTS, |_, _, facts| misses_nothing(&[Transport::Events], facts)),
-    Law::always_told(SOCKET, |_, _, facts| misses_nothing(&[Transport::Socket], facts)),
-    Law::always_told(NOTHING, |_, _, facts| misses_nothing(&Transport::ALL, facts)),
+    Law::always_told(POLLING, |lab, _, facts| misses_nothing(lab, &[Transport::Polling], facts)),
+    Law::always_told(LONG_POLLING, |lab, _, facts| {
+        misses_nothing(lab, &[Transport::LongPolling], facts)
+    }),
+    Law::always_told(EVENTS, |lab, _, facts| misses_nothing(lab, &[Transport::Events], facts)),
+    Law::always_told(SOCKET, |lab, _, facts| misses_nothing(lab, &[Transport::Socket], facts)),
+    Law::always_told(NOTHING, |lab, _, facts| misses_nothing(lab, &Transport::ALL, facts)),
     Law::sometimes_told(RESUMED, |_, _, facts| {
         let is_seen = facts.iter().any(|fact| matches!(fact, Fact::Arrived { was_cut: true, .. }));
         if is_seen { Ok(()) } else { Err("not yet".into()) }
     }),
 ];
 
-fn misses_nothing(transports: &[Transport], facts: &[Fact]) -> Holds {
+fn misses_nothing(lab: &Trips, transports: &[Transport], facts: &[Fact]) -> Holds {
+    let is_judged = |it| transports.contains(&it) && lab.transports.ways().any(|way| way == it);
     facts.iter().try_for_each(|fact| match fact {
-        Fact::Lost(transport, text) if transports.contains(transport) => {
+        Fact::Lost(transport, text) if is_judged(*transport) => {
             Err(format!("“{text}” was lost by {}", transport.name()).into())
         }
         _ => Ok(()),

@@ -93,8 +93,8 @@ impl Delivery {
 
 /// A world whose connections are all open, and in which nobody sends.
 fn quiet(transports: &WebSocket) -> World<WebSocket> {
-    let mut world =
-        driver::world(WebSocket { news_every: NEVER, words_every: NEVER, ..transports.clone() }, 1);
+    let all = WebSocket { only: None, news_every: NEVER, words_every: NEVER, ..transports.clone() };
+    let mut world = driver::world(all, 1);
     // A text that is due before the connections are open is skipped, and the next comes much later.
     for party in [Party::Server, Party::Page] {
         let offers =
@@ -106,7 +106,7 @@ fn quiet(transports: &WebSocket) -> World<WebSocket> {
             UserAction::Fire(nth.expect("each party has a first text") as u32),
         );
     }
-    while !transports.is_ready(world.state()) {
+    while !world.model().is_ready(world.state()) {
         world.advance(Time::END, 1, None);
     }
     world

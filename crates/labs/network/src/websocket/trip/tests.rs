@@ -6,11 +6,13 @@ use lab_kit::presses::pressed;
 use lab_kit::testing::{broken, entry};
 
 #[test]
-fn only_a_cut_without_a_cursor_violates_properties() {
+fn only_a_cut_without_a_cursor_violates_properties_of_the_chosen_transport() {
     for (scene, press, laws, lost) in [
         ("send", "cut:Goal", &[][..], 0.0),
         ("send&cursor=off", "send:Goal", &[], 0.0),
         ("send&cursor=off", "cut:Goal", &[LONG_POLLING, EVENTS, SOCKET, NOTHING], 3.0),
+        ("send&cursor=off&way=websocket", "cut:Goal", &[SOCKET, NOTHING], 3.0),
+        ("send&cursor=off&way=polling", "cut:Goal", &[], 3.0),
     ] {
         let (run, _) = pressed(entry::<WebSocket>(), scene, &["send:Kick-off", press]);
         let mut violated = broken(&run);

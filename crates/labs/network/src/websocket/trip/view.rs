@@ -131,7 +131,7 @@ impl Lane<'_> {
             (true, true) if !delivery.is_lost => {
                 ("broke, reconnected, and sent again", Colour::Wait)
             }
-            (_, true) if delivery.is_lost => ("reconnected without a cursor", Colour::Lost),
+            (_, true) if delivery.is_lost => ("reconnected, but the message is gone", Colour::Lost),
             (_, false) if self.way == Transport::Polling => {
                 ("waits for the page’s next request", Colour::Wait)
             }
