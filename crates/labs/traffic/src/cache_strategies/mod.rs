@@ -19,6 +19,7 @@ mod state;
 
 // The teaching.
 mod card;
+mod fix;
 mod grids;
 mod metrics;
 mod play;

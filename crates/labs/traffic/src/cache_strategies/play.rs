@@ -1,5 +1,4 @@
-//! The three steps of *Play*: read and set a price, let a write overtake a read, and ask whether a cache can stay
-//! stale.
+//! The steps of *Play*: read and set a price, and let a write overtake a read.
 
 use super::messages::{Action, Fact, Key};
 use super::params::CacheStrategies;

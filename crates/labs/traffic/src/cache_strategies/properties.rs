@@ -18,6 +18,7 @@ pub const REFUSED: &str = "A lease keeps a fetched value out";
 pub const EVICTED: &str = "A key is evicted";
 pub const REFRESHED: &str = "A hit starts a refresh";
 pub const SHARED: &str = "Two processors cache the value";
+pub const STALE: &str = "A hit serves a value that a write has replaced";
 
 pub const LAWS: &[Law<CacheStrategies>] = &[
     Law::at_rest(AGREES, |model, state, _| agrees(model, state)),
@@ -42,6 +43,7 @@ pub const LAWS: &[Law<CacheStrategies>] = &[
         told(facts, |it| matches!(it, Fact::Refreshes { .. }))
     }),
     Law::sometimes(SHARED, |_, state, _| shared(state)),
+    Law::sometimes_told(STALE, |_, state, facts| stale(state, facts)),
 ];
 
 fn told(facts: &[Fact], is_it: fn(&Fact) -> bool) -> Holds {
@@ -61,6 +63,14 @@ fn kept(model: &CacheStrategies, state: &State) -> Holds {
         return Ok(());
     }
     Err("an acknowledged write is neither in the database nor in a cache".into())
+}
+
+/// Until a write is acknowledged, a read may still get the value before it.
+fn stale(state: &State, facts: &[Fact]) -> Holds {
+    seen(facts.iter().any(|fact| {
+        matches!(*fact, Fact::Hit { key, version }
+            if version < state.database[key.at()].min(state.observer.records[key.at()].acknowledged))
+    }))
 }
 
 fn coherent(state: &State) -> Holds {

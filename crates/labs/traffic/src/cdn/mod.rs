@@ -24,6 +24,7 @@ mod store;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod formulas;
 mod grids;
 mod inspect;

@@ -1,13 +1,17 @@
-//! The three steps of *Play*: ask for a picture, crash its edge, and ask whether a visitor can see an old version.
+//! The steps of *Play*: ask for a picture, and let two visitors ask for their account pages, which have one address.
 
 use super::action::Action;
+use super::catalogue::{Kind, Object};
 use super::fact::{Delivery, Fact};
-use super::messages::{CacheOutcome, Endpoint, Event};
+use super::messages::{CacheOutcome, Endpoint, Event, UserId};
 use super::model::Cdn;
 use super::state::{Health, State};
 use super::words::{self, ms, object, person, site};
 use kernel::{Frame, Machine, Tone};
-use lab_kit::play::{Outcome, Play, Script, facts, frame};
+use lab_kit::play::{Naive, Outcome, Play, Script, facts, frame};
+
+/// Mei and Raj, who share an edge.
+const NEIGHBOURS: [UserId; 2] = [2, 3];
 
 pub const PLAY: Play = Play {
     preset: "ask",
@@ -16,6 +20,10 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
+    naive: Some(Naive {
+        change: "objects=12&mistake=authorization",
+        note: "On a site with account pages, whose edges cache every response under its address.",
+    }),
     repair: "mend|revive |start |free ",
     tested: super::story::TESTED,
     ..Play::NONE
@@ -39,23 +47,18 @@ fn deliveries<'a>(frame: &Frame<'a, Cdn>) -> impl Iterator<Item = &'a Delivery> 
         .filter_map(|fact| if let Fact::Got(delivery) = fact { Some(delivery) } else { None })
 }
 
+/// The address is that of the account page. A site without one has only its picture to ask for.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
     }
-    script.settle()?;
-    let frame = script.frame::<Cdn>()?;
-    let (who, wanted) =
-        deliveries(&frame).next().map_or((0, 0), |delivery| (delivery.who, delivery.object));
-    let (crash, label) = match frame.model.nearest(frame.state, who / 2) {
-        Endpoint::Site(edge) => {
-            (Action::Kill(edge), format!("Crash the edge in {}", site(frame.model, edge)))
-        }
-        _ => (Action::Down, "Crash the origin".to_owned()),
-    };
-    script.act(&crash.write())?;
-    script.act(&Action::Ask(who, wanted).write())?;
-    Some(label)
+    let count = script.frame::<Cdn>()?.model.catalogue.count();
+    let wanted: Object = (0..count).find(|it| Kind::of(*it) == Kind::Account).unwrap_or(0);
+    for who in NEIGHBOURS {
+        script.settle()?;
+        script.act(&Action::Ask(who, wanted).write())?;
+    }
+    Some("Let two visitors ask for the same address".to_owned())
 }
 
 fn plain_fault(lab: &Cdn, state: &State) -> Option<Action> {
@@ -127,7 +130,19 @@ fn answered(frame: &Frame<'_, Cdn>, delivery: &Delivery) -> Outcome {
         .map_or(0, |item| item.version);
     let has_shield = model.shield().is_some_and(|shield| state.site(shield).is_up);
     let upstream = if has_shield { "through the shield" } else { "from the origin" };
+    let is_account = Kind::of(delivery.object) == Kind::Account;
     let (tone, text) = match delivery.how {
+        how if is_account && delivery.made_for != delivery.who => {
+            let owner = person(delivery.made_for);
+            let cause = match how {
+                CacheOutcome::Collapsed => "gave one response to both",
+                _ => "served the copy that it had stored",
+            };
+            let text = format!(
+                "{who} signed in, and sees {owner}’s account page. Both asked for the same address, and {source} {cause}."
+            );
+            (Tone::Lost, text)
+        }
         _ if region < model.edges && !state.site(region).is_up => {
             let before = deliveries(frame)
                 .skip(1)
@@ -159,6 +174,12 @@ fn answered(frame: &Frame<'_, Cdn>, delivery: &Delivery) -> Outcome {
         CacheOutcome::Miss | CacheOutcome::Collapsed if nearest == Endpoint::Origin => (
             Tone::Ok,
             format!("No edge can answer, so {who} waited {took} ms for {what} from the origin."),
+        ),
+        CacheOutcome::Miss if is_account => (
+            Tone::Ok,
+            format!(
+                "{who} got the right account page after {took} ms, because {source} fetched it {upstream} for this request."
+            ),
         ),
         CacheOutcome::Miss | CacheOutcome::Collapsed => (
             Tone::Ok,
@@ -197,14 +218,22 @@ mod tests {
     }
 
     #[test]
+    fn the_second_visitor_gets_the_first_ones_account_only_from_a_cache_that_stores_it() {
+        let after = |scene| sentence::<Cdn>(scene, &[BREAK]);
+        assert!(after("ask&objects=12&mistake=authorization").contains("sees Mei’s account page"));
+        assert!(after("ask&objects=12").starts_with("Raj got the right account page"));
+        assert!(after("ask").starts_with("A hit: Raj got picture 1"));
+    }
+
+    #[test]
     fn each_fault_has_its_repair_and_a_failed_request_points_at_it() {
         let repair = |presses: &[&str]| {
             let (run, text) = pressed(entry::<Cdn>(), "ask", presses);
             (entry::<Cdn>().repair(run.machine()).unwrap().label, text)
         };
-        assert_eq!(repair(&[BREAK]).0, "Start Frankfurt");
+        assert_eq!(repair(&["kill 1"]).0, "Start Frankfurt");
         assert_eq!(repair(&["clog 1"]).0, "Fix the links of Europe");
-        let (button, text) = repair(&[BREAK; 3]);
+        let (button, text) = repair(&["down", "ask 1 1"]);
         assert!(text.ends_with(&format!("Press “{button}”.")), "{text}");
     }
 }

@@ -23,6 +23,9 @@ lab_kit::presets! { ConsumerGroups::PARAMS;
     ["By hand"]
     "publish", "Publish with your own key", "interval=0&seed=1",
         "Kafka’s hash of your key picks a partition. Press “Publish”, then add consumers or a second group.";
+    "commit-on-fetch", "Publish, committed at the fetch", "interval=0&mistake=commit-first&seed=1",
+        "Kafka’s hash of your key picks a partition. These consumers commit each offset as soon as they fetch its \
+         message. Press “Publish”, then add consumers or a second group.";
 
     ["Groups"]
     "fourth", "A fourth consumer", "consumers=3&seed=1",
@@ -71,6 +74,12 @@ const COVERAGE: Coverage = Coverage {
         .breaks(KEPT),
         Mistake::new("mistake=no-drain", "none", "A partition is added while the group has lag.")
             .breaks(ORDERED),
+        Mistake::new(
+            "mistake=timed-commit",
+            "none",
+            "A timer commits the offset, whether or not the work is done.",
+        )
+        .breaks(KEPT),
     ],
     ..Coverage::NONE
 };
@@ -80,6 +89,7 @@ const TRIALS: &[Trial] = &[
     Proved("messages=4&keys=2&partitions=2&batch=2", "crashes=1&joins=1", 4_253),
     Broken("messages=1&mistake=commit-first", "crashes=1", KEPT, 4),
     Broken("messages=1&mistake=commit-first", "crashes=1", ENDS, 6),
+    Broken("messages=1&mistake=timed-commit", "crashes=1", KEPT, 4),
     Broken("messages=3&keys=1&partitions=2&mistake=no-drain", "added=1", ORDERED, 12),
     Shows("two-consumers", SECOND),
     Shows("fourth", IDLE),
@@ -111,6 +121,7 @@ impl Lab for ConsumerGroups {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

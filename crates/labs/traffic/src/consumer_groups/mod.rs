@@ -20,6 +20,7 @@ mod state;
 
 // The teaching.
 mod card;
+mod fix;
 mod formulas;
 mod play;
 mod questions;

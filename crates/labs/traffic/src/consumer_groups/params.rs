@@ -7,6 +7,9 @@ use kernel::{Delay, Span};
 /// The greatest number of partitions, added ones included.
 pub(super) const MOST_PARTITIONS: u8 = 6;
 
+/// The time from a fetch to its commit, where a timer commits.
+pub(super) const COMMIT_TIMER: Span = Span::secs(2);
+
 kernel::choices! {
     /// A rule that is left out.
     pub(crate) enum Mistake {
@@ -15,6 +18,8 @@ kernel::choices! {
         CommitFirst = "commit-first",
         /// A partition can be added while a group has lag.
         NoDrain = "no-drain",
+        /// A timer commits the offset, whether or not the work is done.
+        TimedCommit = "timed-commit",
     }
 }
 
@@ -42,7 +47,7 @@ kernel::params! {
         major batch: u32 = 1, Linear(1, 5), "Batch size";
         /// Leaves out one rule, to show why it is needed.
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
-            labels: &["none", "commit before the work", "new partition despite lag"];
+            labels: &["none", "commit before the work", "new partition despite lag", "commit on a timer"];
         /// The mean time between two messages of the producer. With 0, only you publish.
         minor interval: Span = 1_500, Linear(0, 5_000), "Time between messages", "ms",
             zero: "messages only by hand";

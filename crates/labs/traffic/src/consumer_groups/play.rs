@@ -1,4 +1,4 @@
-//! The three steps of *Play*: publish with a key, crash its consumer, and ask whether a crash can lose a message.
+//! The steps of *Play*: publish with a key, and crash that message's consumer halfway.
 
 use super::assignment::in_words;
 use super::messages::Action;
@@ -15,7 +15,7 @@ type Frame<'a> = kernel::Frame<'a, ConsumerGroups>;
 const EXAMPLE: &str = "zoe";
 
 pub const PLAY: Play = Play {
-    preset: "publish",
+    preset: "commit-on-fetch",
     script: Some("two-consumers"),
     param: "consumers",
     buttons: &["join billing", "subscribe"],
@@ -64,7 +64,8 @@ fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
     Some(format!("In this lab, {group} has {} consumers at most. {advice}", group.most_consumers()))
 }
 
-/// Publishes with the typed or the latest key, and crashes that message's consumer between its work and its commit.
+/// Publishes with the typed or the latest key, and crashes that message's consumer when it has done one of its two
+/// steps: the work and the commit.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
@@ -88,16 +89,16 @@ fn fault(script: &mut Script) -> Option<String> {
     let key = Key::read(script.typed().unwrap_or(latest))?;
     let partition = key.partition(frame.state.partitions());
     let consumer = frame.state.group(GroupId::Billing).assignment.owner(partition)?;
-    let commits_first = frame.model.commits_first();
     script.act(&Action::Publish { key }.text())?;
     script.until::<ConsumerGroups>(|frame| match frame.state.consumer(consumer).activity {
-        Activity::Processing(_) => commits_first,
-        Activity::Committing(_) => !commits_first,
+        Activity::Processing(batch) => {
+            frame.state.committed(GroupId::Billing, batch.partition) > batch.next
+        }
+        Activity::Committing(batch) => batch.next == batch.end,
         _ => false,
     })?;
     script.act(&Action::Crash { consumer }.text())?;
-    let moment = if commits_first { "after" } else { "before" };
-    moves.push(format!("publish, then crash C{consumer} {moment} its commit"));
+    moves.push(format!("publish, then crash C{consumer} mid-message"));
     let mut label = moves.join(", ");
     label[..1].make_ascii_uppercase();
     Some(label)
@@ -207,6 +208,12 @@ fn published(frame: &Frame<'_>) -> Option<Outcome> {
                 advice(state, GroupId::Billing)
             ),
         ),
+        (Some(billing), None) if frame.model.commits_first() => (
+            Tone::Ok,
+            format!(
+                "C{billing} committed offset {next}, and processed the message. It stays in the log."
+            ),
+        ),
         (Some(billing), None) => (
             Tone::Ok,
             format!("C{billing} processed it, and committed offset {next}. It stays in the log."),
@@ -223,9 +230,25 @@ fn published(frame: &Frame<'_>) -> Option<Outcome> {
     Some(Outcome::new(tone, &text).marking(message.to_string()))
 }
 
+/// The first message that a group has skipped.
+fn skipped(state: &State) -> Option<(GroupId, &Message)> {
+    state.group_ids().find_map(|group| {
+        (0..state.partitions()).find_map(|partition| {
+            Some((group, state.message(partition, state.lost(group, partition).next()?)))
+        })
+    })
+}
+
 fn joined(state: &State, consumer: u8) -> Outcome {
     let group = state.consumer(consumer).group;
     let assignment = &state.group(group).assignment;
+    // The only running consumer has read all that is left, so a skipped message stays missing.
+    if let Some((skipper, message)) = skipped(state).filter(|_| state.running(group) == 1) {
+        let text = format!(
+            "C{consumer} joined {group}. But {skipper} has committed past {message}, which stays unprocessed."
+        );
+        return Outcome::new(Tone::Lost, &text).marking(message.to_string());
+    }
     if !assignment.range(consumer).is_empty() {
         return Outcome::new(
             Tone::Ok,

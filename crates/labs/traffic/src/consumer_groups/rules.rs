@@ -7,7 +7,7 @@ use super::assignment::Assignment;
 use super::messages::{Action, Event, Fact};
 use super::names::{CUSTOMERS, GroupId, Key, Message};
 use super::observer::{Effect, Interrupted};
-use super::params::{ConsumerGroups, Traffic};
+use super::params::{COMMIT_TIMER, ConsumerGroups, Mistake, Traffic};
 use super::state::{Activity, Batch, Consumer, Group, State};
 use kernel::{Cx, Draw};
 
@@ -132,6 +132,9 @@ impl Step<'_, '_> {
             let message = self.state.message(partition, offset).clone();
             self.cx.tell(Fact::Fetched { consumer, message, partition, offset });
         }
+        if self.lab.mistake == Mistake::TimedCommit {
+            self.cx.after(COMMIT_TIMER, Event::Commit { consumer });
+        }
         if self.lab.commits_first() {
             self.start_commit(consumer, batch);
         } else {
@@ -161,8 +164,10 @@ impl Step<'_, '_> {
         batch.next += 1;
         if batch.next < batch.end {
             self.start_work(consumer, batch);
-        } else if self.lab.commits_first() {
+        } else if self.state.committed(group, batch.partition) == batch.end {
             self.set(consumer, Activity::Waiting);
+        } else if self.lab.mistake == Mistake::TimedCommit {
+            self.set(consumer, Activity::Committing(batch));
         } else {
             self.start_commit(consumer, batch);
         }
@@ -179,7 +184,7 @@ impl Step<'_, '_> {
         self.cx.tell(Fact::Committed { consumer, partition, offset: end });
         if self.lab.commits_first() {
             self.start_work(consumer, batch);
-        } else {
+        } else if batch.next == end {
             self.set(consumer, Activity::Waiting);
         }
     }

@@ -231,6 +231,6 @@ pub(super) const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[commits_last("mistake=none"), commits_last("mistake=no-drain")],
-    paced: &["publish"],
+    paced: &["publish", "commit-on-fetch"],
     ..lesson::GUIDE
 };

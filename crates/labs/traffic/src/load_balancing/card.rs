@@ -19,6 +19,10 @@ lab_kit::presets! { LoadBalancing::PARAMS;
         "Server 1 has a quarter of the others’ speed. Round robin still gives it every fourth request.";
     "send", "Send a request", "by-hand=on&load=0&servers=3&speed=25&wire=200&seed=1",
         "A balancer stands before three servers, and server 1 is slow. Send a few GETs: which server gets each?";
+    "forward", "Send through a plain balancer",
+        "by-hand=on&load=0&servers=3&speed=25&wire=200&mistake=no-second-try&seed=1",
+        "A balancer forwards each request to one of three servers, and returns what comes back. Server 1 is slow. \
+         Send a few GETs: which server gets each?";
     "weights", "Weights 5 : 1 : 1", "policy=weighted&servers=3&speed=500&load=30&seed=1",
         "Server 1 is five times as fast. The order is that of nginx: 1, 1, 2, 1, 3, 1, 1.";
     "office", "An office behind a proxy", "policy=ip-hash&office=50&seed=2",
@@ -132,6 +136,7 @@ impl Lab for LoadBalancing {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

@@ -17,6 +17,7 @@ mod rules;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod metrics;
 mod play;
 mod questions;

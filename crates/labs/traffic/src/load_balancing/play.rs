@@ -1,4 +1,4 @@
-//! The three steps of *Play*: send requests, crash the server of one, and ask whether a crash can make a GET fail.
+//! The steps of *Play*: send requests, and crash the server of one.
 
 use super::by_hand::ended;
 use super::messages::{Action, End, Event, Fact, at};
@@ -12,7 +12,7 @@ use lab_kit::play::{Outcome, Play, Script, Switch, facts, frame};
 use std::ops::RangeInclusive;
 
 pub const PLAY: Play = Play {
-    preset: "send",
+    preset: "forward",
     script: Some("slow"),
     param: "policy",
     by_hand_params: &[
@@ -167,7 +167,7 @@ fn of_request(frame: &Frame<'_, LoadBalancing>, end: &Fact) -> Option<Outcome> {
         ),
         _ => {
             let why = match model.mistake {
-                Mistake::NoSecondTry => "This balancer does not retry",
+                Mistake::NoSecondTry => "The request ended there",
                 Mistake::ResendPosts => "No other server could answer",
                 _ if id.is_post && was_reset => {
                     "The balancer does not resend a POST that may have been carried out"
@@ -264,7 +264,7 @@ mod tests {
         );
         assert!(
             sentence("send&mistake=no-second-try", &[BREAK])
-                .ends_with("does not retry, so you got an error.")
+                .ends_with("The request ended there, so you got an error.")
         );
         assert!(sentence("send", &[BREAK; 3]).contains("No other server could answer"));
     }

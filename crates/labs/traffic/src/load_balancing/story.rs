@@ -221,6 +221,6 @@ pub const GUIDE: Guide = Guide {
             "Server 1 answers with an error, and the balancer passes the error on.",
         ),
     }],
-    paced: &["by-hand", "send"],
+    paced: &["by-hand", "send", "forward"],
     ..lesson::GUIDE
 };

@@ -3,7 +3,9 @@
 use super::formulas::FORMULAS;
 use super::lesson;
 use super::params::MessageQueue;
-use super::properties::{AGAIN, DEAD, ENDS, FULL, IGNORED, KEPT, ONCE, ORDERED, PASS, REMOVED};
+use super::properties::{
+    AGAIN, DEAD, ENDS, FULL, IGNORED, KEPT, ONCE, ORDERED, PASS, REMOVED, RETRIED,
+};
 use super::state::{State, Worker};
 use super::story::GUIDE;
 use kernel::sweep::Length;
@@ -22,6 +24,9 @@ lab_kit::presets! { MessageQueue::PARAMS;
     "publish", "Publish a message", "by-hand=on&seed=1",
         "A queue keeps each payment until a worker has charged it. Press “Publish”, then “Receive” and \
          “Acknowledge”.";
+    "at-least-once", "Publish, delivered at least once", "by-hand=on&mistake=not-idempotent&seed=1",
+        "A queue keeps each payment until a worker acknowledges it. A worker charges every payment that it receives. \
+         Press “Publish”, then “Receive” and “Acknowledge”.";
 
     ["Crashes and timeouts"]
     "delete-first", "Deleted too early", "mistake=delete-first&keys=2&seed=1",
@@ -128,6 +133,7 @@ const TRIALS: &[Trial] = &[
     ),
     Broken("messages=1&mistake=no-dead-letters", "poison=1", ENDS, 10),
     Broken("messages=2&order=total", "poison=1", PASS, 4),
+    Broken("messages=1&max-receives=1", "crashes=1", RETRIED, 4),
     Shows("crash", AGAIN),
     Shows("slow&mistake=none", IGNORED),
     Shows("flaky", DEAD),
@@ -162,6 +168,7 @@ impl Lab for MessageQueue {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::by_hand::PLAY,
+        fix: &super::fix::FIX,
         guide: GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

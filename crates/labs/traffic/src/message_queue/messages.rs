@@ -89,6 +89,7 @@ kernel::worded! {
         Dead { message: Message, receives: u32 } = Sense::mark(Lost),
             "{message} moves to the dead-letter queue after receive {receives}";
         Gone { message: Message } = Sense::mark(Lost), "{message} is lost: deleted before the work, and never charged";
+        Abandoned { message: Message } = Sense::mark(Lost), "{message} stays uncharged, after only one delivery";
         Crashed { worker: u8 } = Sense::mark(Lost), "worker {worker} crashes";
         Restarted { worker: u8 } = Sense::mark(Ok), "worker {worker} restarts";
         Draining = Sense::mark(Wait), "the producer pauses until the queue is empty";

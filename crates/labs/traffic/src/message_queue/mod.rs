@@ -18,6 +18,7 @@ mod state;
 // The teaching.
 mod by_hand;
 mod card;
+mod fix;
 mod formulas;
 #[cfg(feature = "view")]
 mod picture;

@@ -16,6 +16,7 @@ pub const IGNORED: &str = "A duplicate is ignored";
 pub const DEAD: &str = "A healthy message becomes a dead letter";
 pub const REMOVED: &str = "A poison message becomes a dead letter";
 pub const FULL: &str = "The producer waits for room";
+pub const RETRIED: &str = "No healthy payment is given up after one delivery";
 
 pub const LAWS: &[Law<MessageQueue>] = &[
     Law::always_told(KEPT, |_, _, facts| never(facts, |it| matches!(it, Fact::Gone { .. }))),
@@ -36,6 +37,9 @@ pub const LAWS: &[Law<MessageQueue>] = &[
         seen(facts, |it| matches!(it, Fact::Dead { message, .. } if message.is_poison))
     }),
     Law::sometimes_told(FULL, |_, _, facts| seen(facts, |it| matches!(it, Fact::Full { .. }))),
+    Law::always_told(RETRIED, |_, _, facts| {
+        never(facts, |it| matches!(it, Fact::Abandoned { .. }))
+    }),
 ];
 
 fn never(facts: &[Fact], is_wrong: fn(&Fact) -> bool) -> Holds {

@@ -264,6 +264,8 @@ impl Step<'_, '_> {
                 let receipt = Receipt { message, receive: record.deliveries };
                 totals.ledger.write(receipt, Outcome::Lost);
                 self.cx.tell(Fact::Gone { message });
+            } else if record.charged_by.is_none() && record.deliveries == 1 && !message.is_poison {
+                self.cx.tell(Fact::Abandoned { message });
             }
         }
     }

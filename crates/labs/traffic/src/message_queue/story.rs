@@ -1,7 +1,7 @@
 //! Story, things to try, and challenges.
 
 use super::lesson;
-use super::properties::{AGAIN, ENDS, IGNORED, KEPT, ONCE, ORDERED, PASS, REMOVED};
+use super::properties::{AGAIN, ENDS, IGNORED, KEPT, ONCE, ORDERED, PASS, REMOVED, RETRIED};
 use lab_kit::guide::Go::{Clock, Do, Events, From, Judged, Main, Reaches, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
@@ -243,6 +243,7 @@ pub(super) const TESTED: &[Tested] = &[
     Tested { law: ORDERED, by: &[Counted("charged", 2)] },
     Tested { law: ENDS, by: &[Seen(REMOVED)] },
     Tested { law: PASS, by: &[Seen(REMOVED)] },
+    Tested { law: RETRIED, by: &[Seen(AGAIN)] },
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
@@ -278,6 +279,6 @@ pub const GUIDE: Guide = Guide {
         deletes_last("mistake=no-dead-letters"),
         deletes_last("mistake=no-drain"),
     ],
-    paced: &["publish", "crash"],
+    paced: &["publish", "at-least-once", "crash"],
     ..lesson::GUIDE
 };

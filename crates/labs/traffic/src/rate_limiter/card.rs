@@ -4,7 +4,8 @@ use super::lesson;
 use super::metrics::FORMULAS;
 use super::params::RateLimiter;
 use super::properties::{
-    self, COUNTER, DELAYED, FIXED, LEAKY, LOG, MISJUDGED, REFUSED, SAVED_UP, TOKENS, TWICE,
+    self, COUNTER, DELAYED, EXCEEDED, FIXED, LEAKY, LOG, MISJUDGED, REFUSED, SAVED_UP, TOKENS,
+    TWICE,
 };
 use super::state::State;
 use super::story::GUIDE;
@@ -21,6 +22,8 @@ lab_kit::presets! { RateLimiter::PARAMS;
         "The client stays under its limit on average. Press Send a few times, and see which algorithm refuses first.";
     "by-hand", "Only your requests", "traffic=none&seed=1",
         "Five algorithms each allow 5 requests in 5 seconds. Send requests until one is refused.";
+    "one-counter", "Your requests, one fixed window", "algorithm=fixed-window&traffic=none&seed=1",
+        "A counter allows 5 requests, and is reset every 5 seconds: a fixed window. Send requests until one is refused.";
     "one-burst", "Eight at once", "traffic=one-burst&seed=1",
         "Each algorithm accepts five of the eight requests. Only the leaky bucket spreads them out.";
     "edge", "At the window’s edge", "traffic=at-the-edge&seed=1",
@@ -79,6 +82,7 @@ const TRIALS: &[Trial] = &[
     Broken(small!("&servers=2&mistake=count-alone&algorithm=sliding-counter"), "", COUNTER, 4),
     Broken(small!("&servers=2&mistake=read-then-write&algorithm=fixed-window"), "", FIXED, 3),
     Broken(small!("&servers=2&mistake=read-then-write&algorithm=sliding-log"), "", LOG, 3),
+    Shows("edge&algorithm=fixed-window", EXCEEDED),
     Shows("edge", SAVED_UP),
     Shows("edge", MISJUDGED),
     Shows("nginx", DELAYED),
@@ -104,6 +108,7 @@ impl Lab for RateLimiter {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

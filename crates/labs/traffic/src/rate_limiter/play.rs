@@ -1,4 +1,4 @@
-//! The three steps of *Play*: send requests, aim two bursts at a reset, and ask whether twice the limit can pass.
+//! The steps of *Play*: send requests, and aim two bursts at a reset.
 
 use super::messages::{Action, Event, Fact};
 use super::params::{Mistake, RateLimiter, Traffic};
@@ -10,7 +10,7 @@ use lab_kit::measure::numbers::{list, seconds};
 use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
-    preset: "by-hand",
+    preset: "one-counter",
     script: Some("side-by-side"),
     param: "traffic",
     buttons: &["send", "send-burst", "wait"],

@@ -21,6 +21,7 @@ pub const SAVED_UP: &str = "More than the limit passes a token bucket";
 pub const MISJUDGED: &str = "More than the limit passes a sliding counter";
 pub const DELAYED: &str = "A request is delayed";
 pub const REFUSED: &str = "A request is refused";
+pub const EXCEEDED: &str = "More than the limit passes in a window’s length";
 
 /// nginx cuts each delay to whole milliseconds, so two passes can be this much too close.
 const ROUNDING_US: u64 = 1_000;
@@ -39,6 +40,9 @@ pub const LAWS: &[Law<RateLimiter>] = &[
     }),
     Law::sometimes_told(REFUSED, |_, _, facts| {
         seen(decisions(facts).any(|it| it == Decision::Refuse))
+    }),
+    Law::sometimes(EXCEEDED, |lab, state, _| {
+        seen(lab.algorithms().iter().any(|it| recent(state, *it) > lab.limit))
     }),
 ];
 

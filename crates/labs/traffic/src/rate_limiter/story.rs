@@ -250,6 +250,7 @@ pub(super) const PRACTICE: Practice = Practice {
             u32::try_from(passes.min(frame.model.limit)).ok()
         })],
     ),
+    unlisted: &["exact"],
     ..Practice::NONE
 };
 

@@ -1,4 +1,4 @@
-//! The three steps of *Play*: send requests, pause their server, and ask whether the server can waste its work.
+//! The steps of *Play*: send requests, and pause their server.
 
 use super::history::Counts;
 use super::messages::{Action, Fact};
@@ -6,17 +6,13 @@ use super::params::{Mitigation, RetryStorm};
 use super::round::Round;
 use kernel::{Frame, Machine, Model, Tone};
 use lab_kit::measure::numbers::{counted, seconds};
-use lab_kit::play::{Outcome, Play, Script, Switch, facts, frame};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
     preset: "send",
     script: Some("budget"),
-    param: "cure",
+    param: "retries",
     buttons: &["request", "series"],
-    switch: Some(Switch {
-        param: "cure",
-        values: [(Mitigation::None as i64, "No fix"), (Mitigation::Deadline as i64, "Deadlines")],
-    }),
     outcome,
     refusal: |_, action| {
         let why = "With several layers, one request alone can become hundreds of attempts. Send one request, or set \
@@ -58,6 +54,7 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         && (frame.event_queue.is_empty() || frame.model.layers > 1);
     let outcome = if is_over {
         let tone = match (counts.failed, counts.repeated) {
+            (1.., _) if has_ended_storm(round) => Tone::Wait,
             (1.., _) => Tone::Lost,
             (0, 1..) => Tone::Wait,
             (0, 0) => Tone::Ok,
@@ -82,6 +79,13 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     })
 }
 
+/// Whether a fix has acted on a series that met a pause, and the series’ last request was answered.
+fn has_ended_storm(round: &Round) -> bool {
+    round.has_pause
+        && round.stopped_by.is_some()
+        && round.requests.last().is_some_and(|it| it.took.is_some())
+}
+
 /// What the clients got.
 fn result(frame: &Frame<'_, RetryStorm>, counts: Counts) -> String {
     let history = &frame.state.history.0;
@@ -103,6 +107,7 @@ fn result(frame: &Frame<'_, RetryStorm>, counts: Counts) -> String {
                 round.requests.iter().filter(|it| it.has_failed && it.asked > to).count() > 1;
             let (link, later) = match counts.failed {
                 0 => ("yet", ""),
+                _ if has_ended_storm(round) => ("and", ", but the last one was answered"),
                 _ if is_lasting => ("and", ", even some sent after the pause"),
                 _ => ("and", ""),
             };
@@ -138,6 +143,9 @@ fn cause(frame: &Frame<'_, RetryStorm>, round: &Round, counts: Counts) -> String
         ),
         None if counts.repeated > 0 && model.layers > 1 => {
             format!("Each of {} layers retries, so the server has got {attempts}", model.layers)
+        }
+        None if counts.repeated > 0 && counts.failed == 0 && counts.wasted > 0 => {
+            format!("But of {attempts}, the server wasted its work on {late} that had timed out")
         }
         None if counts.repeated > 0 => {
             format!("With retries the server got {attempts}, and finished {late} too late")
@@ -199,6 +207,13 @@ mod tests {
                 "{mitigation}"
             );
         }
+    }
+
+    #[test]
+    fn a_storm_that_a_fix_has_ended_is_no_harm() {
+        let (run, text) = pressed(entry::<RetryStorm>(), "send&cure=budget", &[BREAK]);
+        assert!(text.contains("requests failed, but the last one was answered"), "{text}");
+        assert_eq!(outcome(run.machine()).unwrap().tone, Tone::Wait);
     }
 
     #[test]

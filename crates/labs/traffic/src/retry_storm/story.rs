@@ -274,6 +274,7 @@ pub(super) const PRACTICE: Practice = Practice {
         "load pause pause-at arrivals work random-work",
         &[Work::Count("answered")],
     ),
+    unlisted: &["nearly-full"],
     ..Practice::NONE
 };
 

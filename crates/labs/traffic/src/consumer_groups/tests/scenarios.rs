@@ -180,7 +180,7 @@ fn only_the_request_that_broke_the_order_reports_it() {
 #[test]
 fn the_button_of_the_fault_names_all_that_it_does() {
     for (scene, presses, start) in [
-        ("publish", &["publish zoe"][..], "Publish, then crash C2 before its commit"),
+        ("publish", &["publish zoe"][..], "Publish, then crash C2 mid-message"),
         ("publish", &[BREAK], "Restart C2, publish, then crash C2"),
         ("publish&consumers=1", &["publish zoe"], "Add a consumer, publish, then crash C2"),
     ] {
@@ -211,6 +211,10 @@ fn each_press_has_its_sentence() {
         ("publish", &["crash 1", "crash 2"], "no consumer is left"),
         ("publish", &["crash 1", "crash 2", "publish zoe"], "billing has no running consumer"),
         ("publish&mistake=commit-first", &[BREAK], "before it processed zoe #1"),
+        ("commit-on-fetch", &[BREAK, "crash 1", "restart 1"], "zoe #1, which stays unprocessed"),
+        ("publish&mistake=timed-commit", &[BREAK], "zoe #1 was processed twice"),
+        ("publish&mistake=timed-commit&work=3000", &[BREAK], "before it processed zoe #1"),
+        ("publish&mistake=timed-commit&work=3000", &["publish zoe"], "C2 processed it"),
         (
             "publish&partitions=2",
             &["publish ann", "grow"],

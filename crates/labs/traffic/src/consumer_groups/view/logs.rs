@@ -48,17 +48,17 @@ fn heading(frame: &Frame<'_>, layout: &Layout) -> Tag {
     let title = line(0.28, "Topic: orders".to_owned()).bold();
     let names: &[&str] = match frame.model.mistake {
         Mistake::None => &[],
-        Mistake::CommitFirst => {
-            &["Mistake: commit before the work", "Mistake: early commit", "early commit"]
-        }
+        Mistake::CommitFirst => &["Commits at the fetch", "commit at fetch"],
+        Mistake::TimedCommit => &["Commits on a timer", "timed commit"],
         Mistake::NoDrain => {
             &["Mistake: new partition despite lag", "Mistake: ignores lag", "ignores lag"]
         }
     };
-    let mistake =
-        Size::Small.fitting(names, area.width - side - title.width() - 18.0).map(|name| {
-            label(area.at(1.0, 0.28), name).end().size(Size::Small).bold().colour(Colour::Lost)
-        });
+    // The learner judges the ways to commit, so their names give no verdict.
+    let colour = if frame.model.mistake == Mistake::NoDrain { Colour::Lost } else { Colour::Soft };
+    let mistake = Size::Small
+        .fitting(names, area.width - side - title.width() - 18.0)
+        .map(|name| label(area.at(1.0, 0.28), name).end().size(Size::Small).bold().colour(colour));
     tag!(g)
         .child(icon(Icon::Queue, area.at(0.0, 0.5).moved(side / 2.0 + 2.0, 0.0), side))
         .child(title)

@@ -1,4 +1,4 @@
-//! The three steps of *Play*: publish a payment, crash its worker, and ask whether a crash can lose one.
+//! The steps of *Play*: publish a payment, and crash its worker between the charge and the acknowledgement.
 
 use super::{ByHand, EXAMPLE, Press, TEXT_MAX, at_work, fits};
 use crate::message_queue::messages::{Action, Fact, Short};
@@ -12,7 +12,7 @@ use lab_kit::play::{
 };
 
 pub const PLAY: Play = Play {
-    preset: "publish",
+    preset: "at-least-once",
     script: Some("crash"),
     param: "timeout",
     by_hand_params: &["mistake", "timeout", "max-receives"],
@@ -40,7 +40,7 @@ fn publish(text: &str) -> Result<String, String> {
         .ok_or_else(|| format!("Type a text of 1 to {TEXT_MAX} characters."))
 }
 
-/// Takes a message as far as a worker, and crashes that worker.
+/// Takes a message as far as a worker, and crashes that worker after its charge. The next worker, if any, finishes.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
@@ -49,8 +49,13 @@ fn fault(script: &mut Script) -> Option<String> {
     let (frame, hand) = extended::<ByHand>(script.machine())?;
     let done = if at_work(frame.state).is_some() { 2 } else { frame.state.queue.length().min(1) };
     let text = script.typed().or(hand.texts.last().map(|text| &**text)).unwrap_or(EXAMPLE).into();
-    let presses = [Press::Publish(text), Press::Receive, Press::Crash { has_charged: false }];
+    let presses = [Press::Publish(text), Press::Receive, Press::Crash { has_charged: true }];
     presses[done..].iter().try_for_each(|press| script.act(&ByHand::write(press)))?;
+    script.settle()?;
+    let (_, hand) = extended::<ByHand>(script.machine())?;
+    if hand.told.iter().any(|fact| matches!(fact, Fact::Redelivered { .. })) {
+        script.act(&ByHand::write(&Press::Acknowledge))?;
+    }
     Some(ByHand::name(&presses[2]))
 }
 
@@ -148,7 +153,8 @@ impl Narrator<'_> {
                     worker,
                     "charged",
                     message,
-                    " a second time, because the database stores no message ids.",
+                    " a second time. A worker had charged it, and crashed before its acknowledgement. So the queue \
+                     delivered the message again.",
                 ),
                 Fact::Ignored { worker, message } => (
                     Tone::Ok,
@@ -210,7 +216,13 @@ impl Narrator<'_> {
             )),
             _ => None,
         });
-        let (tone, rest) = fate.unwrap_or((Tone::Wait, ".".into()));
+        let (tone, rest) = fate.unwrap_or_else(|| match self.lab.mistake {
+            Mistake::DeleteFirst => (
+                Tone::Ok,
+                ". The queue had already deleted the message, so no other worker got it.".into(),
+            ),
+            _ => (Tone::Wait, ".".into()),
+        });
         let when = if has_charged { "after charging" } else { "with" };
         Some(self.about(tone, &format!("Worker {worker} crashed {when} "), message, &rest))
     }

@@ -2,7 +2,7 @@
 
 use super::PLAY;
 use crate::message_queue::MessageQueue;
-use crate::message_queue::properties::{KEPT, ONCE};
+use crate::message_queue::properties::{KEPT, ONCE, RETRIED};
 use lab_kit::presses::{pressed, sentence};
 use lab_kit::testing::{Driver, broken};
 
@@ -22,6 +22,8 @@ fn a_message_stays_in_the_queue_until_it_is_acknowledged() {
         ("publish", LATE, "ignored the duplicate", &[]),
         ("publish&mistake=not-idempotent", LATE, "charged “tea” a second time", &[ONCE]),
         ("publish&mistake=delete-first", &[CRASH], "The payment is lost", &[KEPT]),
+        ("publish&max-receives=1", &[CRASH], "Delivery 1 was its last", &[RETRIED]),
+        ("publish&max-receives=1", &["crash-after-charge"], "Delivery 1 was its last", &[]),
     ] {
         let all = ["publish:tea", "receive"].iter().chain(presses);
         let run = LAB.scripted(scene, &Vec::from_iter(all.map(|press| (*press, 60_000))));
@@ -44,7 +46,7 @@ fn the_log_names_each_message_by_the_users_text() {
 fn the_fault_sends_a_text_that_is_typed() {
     let mut run = LAB.entry().run("publish").unwrap();
     LAB.entry().fault_with(run.machine(), Some("rent")).unwrap().take(&mut run).unwrap();
-    assert!((PLAY.outcome)(run.machine()).unwrap().text.contains("crashed with “rent”"));
+    assert!((PLAY.outcome)(run.machine()).unwrap().text.contains("wrote “rent” again"));
 }
 
 #[test]
