@@ -3,7 +3,8 @@
 //! A server keeps a filter of the library `bloom` in front of its database of names.
 //!
 //! Read the algorithm first: `params.rs`, `filter.rs`, `server.rs`, `state.rs`, `model.rs` and `properties.rs`. The
-//! teaching builds on it: `card.rs`, `play.rs`, `story.rs`, `questions.rs`, `lesson.md`, `view/` and `real/`.
+//! teaching builds on it: `card.rs`, `play.rs`, `fix.rs`, `story.rs`, `questions.rs`, `lesson.md`, `view/` and
+//! `real/`.
 
 // The algorithm.
 mod filter;
@@ -18,6 +19,7 @@ mod state;
 
 // The teaching.
 mod card;
+mod fix;
 mod injected_fault;
 mod play;
 mod questions;

@@ -1,11 +1,12 @@
-//! The three steps of *Play*: sign a name up, force a false positive, and ask whether one can happen.
+//! The first two steps of *Play*: sign a name up, then let other names cause a false positive.
 
+use super::filter::AnyFilter;
 use super::messages::{Action, Fact};
 use super::names::{CHANGES_MAX, LETTERS_MAX, Name};
-use super::params::{BloomFilter, Kind};
+use super::params::{BloomFilter, Kind, Mistake, Settings};
 use super::state::{State, Step};
 use kernel::{Frame, Machine, Model, Tone};
-use lab_kit::measure::numbers::{count, list};
+use lab_kit::measure::numbers::{count, counted, list};
 use lab_kit::play::{Field, Outcome, Play, Script, Typed, facts, frame};
 
 /// These actions are a lookup where the name is taken already, or is not taken.
@@ -14,11 +15,13 @@ const LEAVE: &str = "leave ";
 const ASKED: &str = "bob";
 /// So many names are tried for one that sets a certain slot.
 const TRIED: u32 = 600;
+/// The bits per name and the hashes of the filter that *Play* opens on.
+const OPENING: (u32, u32) = (4, 3);
 
 pub const PLAY: Play = Play {
     preset: "by-hand",
     script: Some("eight-names"),
-    param: "bits",
+    param: "hashes",
     fields: &[
         Field {
             label: "A name that signs up",
@@ -75,7 +78,8 @@ fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
     })
 }
 
-/// Other names sign up until they have set all slots of a free name. A large filter has no such names at hand.
+/// Other names sign up, and then a visitor asks for a free name. The names are those that set all its bits in the
+/// opening's filter, so each choice of *Fix it* meets the same names. A large filter has no such names at hand.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject::<BloomFilter>(|_, _| Some(Action::RemoveSharer));
@@ -87,33 +91,46 @@ fn fault(script: &mut Script) -> Option<String> {
     let typed = script.typed().and_then(Name::read);
     let names =
         typed.into_iter().chain(latest).chain(Name::read(ASKED)).chain((0..64).map(Name::stranger));
-    let is_free =
-        |name: &Name| !state.database.has(name) && !state.filter.contains(model.key(name));
-    let forced = names.into_iter().find(is_free).and_then(|name| {
-        script.attempt(|script| cover(script, &name))?;
-        Some(format!("Force a false positive for “{name}”"))
+    let (bits, hashes) = OPENING;
+    let mut filter =
+        AnyFilter::new(&Settings { kind: Kind::Plain, bits, hashes, ..model.settings });
+    for name in state.database.iter().take(TRIED as usize) {
+        filter.insert(model.key(&name), Mistake::None);
+    }
+    let is_free = |name: &Name| !state.database.has(name) && !filter.contains(model.key(name));
+    let name = names.into_iter().find(is_free);
+    let plan = name.and_then(|name| Some((cover(&model, state, filter, &name)?, name)));
+    let forced = plan.and_then(|(others, name)| {
+        script.attempt(|script| {
+            for other in &others {
+                script.act(&Action::SignUp(other.clone()).text())?;
+                script.settle()?;
+            }
+            script.act(&Action::Ask(name.clone()).text())
+        })?;
+        Some(format!("Sign up {}, then ask for “{name}”", counted(others.len() as u32, "name")))
     });
     forced
         .or_else(|| script.act(&Action::RemoveSharer.text()).map(|()| Action::RemoveSharer.words()))
 }
 
-fn cover(script: &mut Script, name: &Name) -> Option<()> {
-    loop {
-        let frame = script.frame::<BloomFilter>()?;
-        let (model, state) = (frame.model, frame.state);
-        let Some(slot) =
-            model.slots_of(state, name).into_iter().find(|it| state.filter.get(*it) == 0)
-        else {
-            return script.act(&Action::Ask(name.clone()).text());
-        };
-        let others = (0..TRIED).flat_map(|nth| [Name::member(nth), Name::stranger(nth.into())]);
-        let sign_up = others
-            .filter(|other| other != name && model.slots_of(state, other).contains(&slot))
-            .map(Action::SignUp)
-            .find(|action| model.accepts(state, action))?;
-        script.act(&sign_up.text())?;
-        script.settle()?;
+/// Free names that set all slots of a name in this filter.
+fn cover(
+    model: &BloomFilter,
+    state: &State,
+    mut filter: AnyFilter,
+    name: &Name,
+) -> Option<Vec<Name>> {
+    let (slots, mut others) = (filter.slots_of(model.key(name)), Vec::new());
+    while let Some(slot) = slots.iter().find(|slot| filter.get(**slot) == 0) {
+        let other = (0..TRIED)
+            .flat_map(|nth| [Name::member(nth), Name::stranger(nth.into())])
+            .filter(|other| other != name && !state.database.has(other))
+            .find(|other| filter.slots_of(model.key(other)).contains(slot))?;
+        filter.insert(model.key(&other), Mistake::None);
+        others.push(other);
     }
+    Some(others)
 }
 
 /// A name in the filter as it stands.
@@ -217,7 +234,7 @@ impl Seen<'_> {
                 ),
             ),
             Fact::FalsePositive { .. } => (
-                Tone::Wait,
+                Tone::Lost,
                 format!(
                     "False positive: {}, so the filter said “perhaps taken”. A database lookup found the name free.",
                     self.cause()
@@ -313,6 +330,18 @@ mod tests {
         assert!(
             after("by-hand&mistake=trust-filter", &["break"]).starts_with("A free name is refused")
         );
+    }
+
+    #[test]
+    fn the_same_names_sign_up_in_a_filter_of_any_shape() {
+        let taken = |scene| {
+            let entry = lab_kit::testing::entry::<BloomFilter>();
+            let (run, _) = lab_kit::presses::pressed(entry, scene, &["join alice", "break"]);
+            Vec::from_iter(frame::<BloomFilter>(run.machine()).unwrap().state.database.iter())
+        };
+        for scene in ["by-hand&bits=10", "by-hand&hashes=8", "by-hand&kind=blocked"] {
+            assert_eq!(taken(scene), taken("by-hand"), "{scene}");
+        }
     }
 
     #[test]

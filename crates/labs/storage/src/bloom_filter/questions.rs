@@ -57,10 +57,10 @@ const CHECK: &[CheckQuestion] = &[
         .between("If a full counter stays full", "If a full counter wraps")]),
 ];
 
-const RATE: Measure = Metric("false-positives");
-const FALSE_POSITIVES: Quantity = Quantity::new("False positive rate", "%").times(0.01);
+pub(super) const RATE: Measure = Metric("false-positives");
+pub(super) const FALSE_POSITIVES: Quantity = Quantity::new("False positive rate", "%").times(0.01);
 /// Each step tries 100 free names.
-const TRIES: Length = Length::steps(10);
+pub(super) const TRIES: Length = Length::steps(10);
 
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(

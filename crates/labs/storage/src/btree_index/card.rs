@@ -28,6 +28,7 @@ impl Lab for IndexPages {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::one_tree::PLAY,
+        fix: &super::fix::FIX,
         guide: story::GUIDE,
         practice: story::PRACTICE,
         questions: super::questions::QUESTIONS,

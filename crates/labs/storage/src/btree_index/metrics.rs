@@ -5,10 +5,13 @@ use super::model::{Fact, IndexPages, Sum};
 use super::table::Work;
 use kernel::{Fold, Metric};
 
-/// One quantity of the four tables: four metrics beside each other.
-macro_rules! of_each {
-    ($key:literal, $label:literal, $unit:literal, $fold:ident, $of:path, $what:expr) => {
-        [
+/// Four metrics beside each other for each quantity of the four tables, and then single ones.
+macro_rules! metrics {
+    (
+        $(($key:literal, $label:literal, $unit:literal, $fold:ident, $of:path, $what:expr),)*
+        [$($single:expr,)*]
+    ) => {
+        &[$(
             Metric {
                 key: concat!("snowflake_", $key),
                 label: concat!($label, ", Snowflake"),
@@ -33,26 +36,44 @@ macro_rules! of_each {
                 unit: $unit,
                 fold: Fold::$fold(|fact| $of(fact, KeyKind::Auto, $what)),
             },
-        ]
+        )* $($single),*]
     };
 }
 
-const QUANTITIES: [[Metric<IndexPages>; 4]; 6] = [
-    of_each!("reads", "pages read", "per 1,000 rows", Sample, of_rows, |work| work.read.into()),
-    of_each!("fill", "how full the leaves are", "‰", Sample, at_end, |sum| {
+/// The keys of two metrics of the table whose kind of key the parameters choose.
+pub(super) const READS: &str = "reads";
+pub(super) const PAGES: &str = "pages";
+
+pub(super) const METRICS: &[Metric<IndexPages>] = metrics! {
+    ("reads", "pages read", "per 1,000 rows", Sample, of_rows, |work| work.read.into()),
+    ("fill", "how full the leaves are", "‰", Sample, at_end, |sum| {
         i64::from(sum.fill_ppm.div_ceil(1_000))
     }),
-    of_each!("splits", "page splits", "", Count, count, |work| work.inner_splits.into()),
-    of_each!("pages", "pages", "", Sample, at_end, |sum| sum.pages.into()),
-    of_each!("written", "bytes written per row", "B", Sample, at_end, |sum| {
+    ("splits", "page splits", "", Count, count, |work| work.inner_splits.into()),
+    ("pages", "pages", "", Sample, at_end, |sum| sum.pages.into()),
+    ("written", "bytes written per row", "B", Sample, at_end, |sum| {
         (sum.bytes_written / u64::from(sum.rows.max(1))) as i64
     }),
-    of_each!("touched", "pages visited", "per 1,000 rows", Sample, of_rows, |work| {
+    ("touched", "pages visited", "per 1,000 rows", Sample, of_rows, |work| {
         work.touched.into()
     }),
-];
-
-pub(super) const METRICS: &[Metric<IndexPages>] = QUANTITIES.as_flattened();
+    [
+        Metric {
+            key: READS,
+            label: "pages read, your primary key",
+            unit: "per 1,000 rows",
+            fold: Fold::Sample(|fact| {
+                chosen(fact).map(|sum| i64::from(sum.read) * 1_000 / i64::from(sum.rows.max(1)))
+            }),
+        },
+        Metric {
+            key: PAGES,
+            label: "pages, your primary key",
+            unit: "",
+            fold: Fold::Sample(|fact| chosen(fact).map(|sum| sum.pages.into())),
+        },
+    ]
+};
 
 /// The keys of each quantity's metrics, for the curves that are drawn together.
 pub(super) const FAMILIES: &[&[&str]] = &[
@@ -78,6 +99,13 @@ fn count(fact: &Fact, of: KeyKind, what: fn(&Work) -> u64) -> u64 {
     match fact {
         Fact::Inserted(kind, _, work) | Fact::Loaded(kind, _, work, _) if *kind == of => what(work),
         _ => 0,
+    }
+}
+
+fn chosen(fact: &Fact) -> Option<&Sum> {
+    match fact {
+        Fact::Finished(_, sum) if sum.is_chosen => Some(sum),
+        _ => None,
     }
 }
 

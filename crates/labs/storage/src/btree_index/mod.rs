@@ -19,7 +19,7 @@
 //! `predict` runs them together without the lab.
 //!
 //! Read the algorithm first: `params.rs`, `keys.rs`, `table.rs`, `model.rs` and `properties.rs`. The teaching builds on
-//! it: `card.rs`, `presets.rs`, `story.rs`, `questions.rs`, `lesson.md` and `view/`.
+//! it: `card.rs`, `presets.rs`, `fix.rs`, `story.rs`, `questions.rs`, `lesson.md` and `view/`.
 
 // The algorithm.
 mod action;
@@ -35,6 +35,7 @@ mod table;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod formulas;
 mod metrics;
 mod one_tree;

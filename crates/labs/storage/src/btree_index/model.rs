@@ -85,6 +85,10 @@ pub struct Sum {
     pub fill_ppm: u32,
     /// Bytes that were written to the disk.
     pub bytes_written: u64,
+    /// Pages that its inserts have read from the disk.
+    pub read: u32,
+    /// Whether it has the kind of key that the parameters choose.
+    pub is_chosen: bool,
 }
 
 impl State {
@@ -192,6 +196,8 @@ impl IndexPages {
                 pages: table.pages(),
                 fill_ppm: table.tree.fill_ppm(),
                 bytes_written: table.bytes_written(),
+                read: table.sum.0.read,
+                is_chosen: kind == self.setup.key,
             };
             cx.tell(Fact::Finished(kind, sum));
         }

@@ -27,6 +27,8 @@ pub struct Setup {
     pub workers: u16,
     /// Whether each table has a secondary index.
     pub has_index: bool,
+    /// The ids of the rows by which one tree grows. Of the four tables, it chooses one to measure.
+    pub key: KeyKind,
 }
 
 const PAGES: &[&str] =
@@ -34,6 +36,9 @@ const PAGES: &[&str] =
 
 /// The splits, in the order of the parameter.
 pub(super) const SPLITS: [Split; 3] = [Split::Middle, Split::Edge, Split::Shared];
+
+/// The kinds of keys, in the order of the parameter.
+const KEYS: [KeyKind; 4] = [KeyKind::UuidV4, KeyKind::UuidV7, KeyKind::Snowflake, KeyKind::Auto];
 
 /// The most rows of a run.
 pub const ROWS_MAX: u32 = 100_000;
@@ -75,6 +80,10 @@ kernel::params! {
         /// Another column of each row has an index too. Its entries hold the row’s key, so longer
         /// keys make it larger.
         minor index: bool = 0, Range::Switch, "secondary index";
+        /// The ids of the rows by which one tree grows: random for UUIDv4, and else ascending. Of the
+        /// four tables, it only chooses the one that is measured as “your primary key”.
+        minor key: u32 = 0, Range::Choice(&["uuid-v4", "uuid-v7", "snowflake", "auto-increment"]),
+            "primary key", labels: &["UUIDv4", "UUIDv7", "Snowflake", "auto-increment"];
         /// No row comes by itself. The picture is one small tree with your keys.
         hidden by_hand: bool = 0, Range::Switch, "one tree, by hand";
     }
@@ -101,6 +110,7 @@ impl Setup {
             late: set.late,
             workers: set.workers,
             has_index: set.index,
+            key: KEYS[(set.key as usize).min(KEYS.len() - 1)],
         };
         for kind in KeyKind::ALL {
             let shape = Shape::new(setup.page_bytes, kind.bytes(), setup.row_bytes);

@@ -16,6 +16,10 @@ lab_kit::presets! { super::params::PARAMS;
         "Another column has an index too, whose order differs from that of any key. So all four \
          tables wait for the disk. The entries hold the row’s key: with keys of 16 bytes the index \
          is larger than with 8.";
+    "small-pool", "One tree, eight pages of memory", "split=middle&pool=8&by-hand=on&seed=7",
+        "The leaves hold the sorted keys, and the root leads to the right leaf. Eight pages fit in \
+         memory, and new rows get random ids. Insert 42: its leaf is full already. Then find a \
+         key, or scan a range such as 20-60.";
 
     ["Splits"]
     "always-in-the-middle", "Always in the middle", "split=middle&pool=2048&seed=7",

@@ -225,6 +225,6 @@ pub(super) const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
-    paced: &["one-tree", "every-order"],
+    paced: &["one-tree", "small-pool", "every-order"],
     ..lesson::GUIDE
 };

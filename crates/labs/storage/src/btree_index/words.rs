@@ -74,7 +74,7 @@ fn inserted(kind: KeyKind, rows: &[u32], work: &Work) -> Said {
 }
 
 fn finished(kind: KeyKind, sum: &Sum) -> Said {
-    let Sum { rows, pages: count, fill_ppm, bytes_written } = *sum;
+    let Sum { rows, pages: count, fill_ppm, bytes_written, .. } = *sum;
     let text = format!(
         "{}: {} rows in {}, leaves {} % full, {} bytes written per row",
         kind.label(),

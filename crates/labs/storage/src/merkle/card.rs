@@ -17,6 +17,7 @@ lab_kit::presets! { Params::PARAMS;
     "small", "Sixteen keys", "keys=16&seed=1", "The whole tree is in view. Press a value to change it.";
     "anywhere", "Ten anywhere", "keys=32768&missed=10&seed=1", "The paths part near the root, so each key needs its own descent.";
     "neighbours", "Ten neighbours", "keys=32768&missed=10&neighbours=on&seed=1", "Neighbouring keys share nearly their whole path.";
+    "cached-by-hand", "Your changes, with cached trees", "keys=8&mistake=cached&by-hand=on&seed=1", "Two replicas have the same eight keys. Each caches its tree, and updates it with every write. Change key 5 at A, and watch which hashes change.";
 
     ["Costs and mistakes"]
     "everything", "Everything differs", "keys=16&missed=16&seed=1", "No range is ruled out. A plain copy would be cheaper.";
@@ -132,6 +133,7 @@ impl Lab for Merkle {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

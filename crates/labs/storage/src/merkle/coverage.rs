@@ -15,6 +15,11 @@ pub(super) const COVERAGE: Coverage = Coverage {
             "none",
             "The tree follows writes, and never reads the disk again.",
         ),
+        Mistake::new(
+            "mistake=on-difference",
+            "none",
+            "The replicas read their disks only if their cached roots differ.",
+        ),
     ],
     ..Coverage::NONE
 };

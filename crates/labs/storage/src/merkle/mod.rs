@@ -4,7 +4,7 @@
 //! nodes that differ. [`files`] compares two CSV files with the same trees.
 //!
 //! Read the algorithm first: `tree.rs`, `model.rs` and `by_hand.rs`. The teaching builds on it: `card.rs`,
-//! `play.rs`, `story.rs`, `questions.rs`, `lesson.md`, `view/` and `real/`.
+//! `play.rs`, `fix.rs`, `story.rs`, `questions.rs`, `lesson.md`, `view/` and `real/`.
 
 // The algorithm.
 mod by_hand;
@@ -17,6 +17,7 @@ mod tree;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod play;
 mod questions;
 #[cfg(feature = "view")]

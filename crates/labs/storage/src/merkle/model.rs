@@ -10,7 +10,7 @@ use std::{ops::Range, rc::Rc};
 
 kernel::choices! {
     /// What is wrong with the trees.
-    pub enum Mistake { None = "none", Xor = "xor", Cached = "cached" }
+    pub enum Mistake { None = "none", Xor = "xor", Cached = "cached", OnDifference = "on-difference" }
 }
 
 kernel::params! {
@@ -25,9 +25,9 @@ kernel::params! {
         /// How many children a node has. More children need fewer round trips and more hashes.
         major children: u32 = 0, Choice(&["2", "4", "8", "16"]), "Branching factor";
         /// If hashes leave out the keys, equal changes cancel under XOR. A cached tree follows
-        /// writes, and never reads the disk again.
+        /// writes, and reads the disk never, or only if the cached roots differ.
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake",
-            labels: &["none", "XOR without keys", "cached tree"];
+            labels: &["none", "XOR without keys", "cached tree", "cached until the roots differ"];
         /// Whether the missed writes go to neighbouring keys.
         minor neighbours: bool = 0, Switch, "Neighbouring keys";
         /// The replicas have eight keys, and begin equal. A repair begins when you compare them.
@@ -184,13 +184,21 @@ impl Merkle {
 
     /// The trees that A and B would build now.
     pub(super) fn trees(&self, state: &State) -> [Tree; 2] {
-        [0, 1].map(|side| self.tree(state, side))
+        let trees = |is_cached| [0, 1].map(|side| self.tree(state, side, is_cached));
+        match self.params.mistake {
+            Mistake::None | Mistake::Xor => trees(false),
+            Mistake::Cached => trees(true),
+            Mistake::OnDifference => match trees(true) {
+                [a, b] if a.hash(0, 0) == b.hash(0, 0) => [a, b],
+                _ => trees(false),
+            },
+        }
     }
 
-    fn tree(&self, state: &State, side: usize) -> Tree {
+    fn tree(&self, state: &State, side: usize, is_cached: bool) -> Tree {
         let (mistake, leaves) = (self.params.mistake, self.shape.levels() - 1);
         let entries = state.entries.iter().filter_map(|it| {
-            let value = if mistake == Mistake::Cached { it.written } else { it.values() }[side];
+            let value = if is_cached { it.written } else { it.values() }[side];
             let key = if mistake == Mistake::Xor { 0 } else { it.key };
             (value > 0).then(|| (self.node(leaves, it.key), chain(key.into(), value.into())))
         });

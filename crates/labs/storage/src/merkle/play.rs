@@ -1,18 +1,20 @@
-//! The three steps of *Play*: change a key and compare, flip a bit, and ask whether a repair can overlook a key.
+//! The first two steps of *Play*: change a key and compare, then flip a bit on a disk.
 
 use super::by_hand::KEYS;
-use super::model::{Action, Fact, Merkle, State};
+use super::model::{Action, Fact, Merkle, Mistake, State};
 use kernel::{Frame, Machine, Model, Tone};
 use lab_kit::measure::numbers::{counted, list, things};
 use lab_kit::play::{Field, Outcome, Play, Script, Typed, facts, frame};
 
 const COMPARE: &str = "compare";
+/// The key whose write B misses in *Break it*, unless the user has changed another.
+const WRITTEN: u32 = 5;
 
 pub const PLAY: Play = Play {
-    preset: "by-hand",
+    preset: "cached-by-hand",
     script: Some("small"),
     param: "missed",
-    by_hand_params: &["mistake", "depth", "children"],
+    by_hand_params: &["depth", "children", "mistake"],
     buttons: &[COMPARE],
     fields: &[Field {
         label: "Your key",
@@ -54,19 +56,23 @@ pub fn change_of(fact: &Fact) -> Option<(u32, bool)> {
     }
 }
 
+/// B misses a write, so a repair has work to do. A bit of another key flips before that repair begins.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
     }
     script.settle()?;
     let frame = script.frame::<Merkle>().filter(|it| it.model.params.by_hand)?;
-    let latest = facts(&frame).find_map(change_of).map_or(0, |(key, _)| key);
+    let write = facts(&frame).filter_map(change_of).find(|(_, is_flip)| !is_flip);
+    let written = write.map_or(WRITTEN, |(key, _)| key);
     // A key in the other half has a path of its own.
-    let mut keys = (0..KEYS).map(|nth| (latest + KEYS / 2 + 1 + nth) % KEYS);
-    let key = keys.find(|key| frame.state.differing().all(|it| it != *key))?;
+    let keys = (0..KEYS).map(|nth| (written + KEYS / 2 + 1 + nth) % KEYS);
+    let differs = |key: &u32| frame.state.differing().any(|it| it == *key);
+    let key = keys.filter(|key| *key != written).min_by_key(differs)?;
+    script.act(&Action::Write { key: written }.text())?;
     script.act(&Action::Flip { key }.text())?;
     script.act(COMPARE)?;
-    Some("Flip a bit on B’s disk".to_owned())
+    Some("Miss a write, and flip a bit on B’s disk".to_owned())
 }
 
 fn plain_fault(lab: &Merkle, state: &State) -> Option<Action> {
@@ -120,7 +126,9 @@ fn repaired(model: &Merkle, state: &State, change: Option<(u32, bool)>) -> Outco
     let left = Vec::from_iter(state.differing());
     if !left.is_empty() {
         let why = match model.params.mistake {
-            super::model::Mistake::Cached => "the cached tree never reads the disk again",
+            Mistake::Cached | Mistake::OnDifference => {
+                "a bit flipped on B’s disk, but B’s hashes stayed the same"
+            }
             _ => "the hashes leave out the keys, so two changes cancel each other",
         };
         return Outcome::new(
@@ -196,7 +204,7 @@ mod tests {
         };
         assert_eq!(words(&["write 5"]), None);
         assert_eq!(words(&["write 5", COMPARE]).unwrap(), [(5, 76, "a missed write")]);
-        assert_eq!(words(&["write 5", COMPARE, "break"]).unwrap(), [(2, 33, "a flipped bit")]);
+        assert_eq!(words(&["flip 2", COMPARE]).unwrap(), [(2, 33, "a flipped bit")]);
         assert_eq!(words(&["write 5", COMPARE, COMPARE]), None);
     }
 
@@ -204,7 +212,14 @@ mod tests {
     fn only_a_fresh_tree_finds_a_flipped_bit() {
         assert!(after("by-hand", &["break"]).0.contains("found the damage"));
         let (text, violated) = after("by-hand&mistake=cached", &["break"]);
-        assert!(text.starts_with("The repair overlooked key 5") && violated > 0, "{text}");
+        assert!(text.starts_with("The repair overlooked key 2") && violated > 0, "{text}");
+    }
+
+    #[test]
+    fn the_fault_is_possible_when_every_key_differs() {
+        let writes = Vec::from_iter((0..KEYS).map(|key| Action::Write { key }.text()));
+        let presses = Vec::from_iter(writes.iter().map(String::as_str).chain(["break"]));
+        assert!(after("by-hand", &presses).0.ends_with("A sent 8 keys."));
     }
 
     #[test]

@@ -175,6 +175,6 @@ pub const GUIDE: Guide = Guide {
             "The cached tree knows only of writes. The roots are equal, and the damaged key stays.",
         ),
     }],
-    paced: &["by-hand", "small", "everything", "xor"],
+    paced: &["by-hand", "cached-by-hand", "small", "everything", "xor"],
     ..lesson::GUIDE
 };

@@ -26,6 +26,8 @@ lab_kit::presets! { Settings::PARAMS;
     "ranking", "Ranking by BM25", "operator=or", "Five texts match. Rare words and short texts score higher.";
     "stuffed", "Keyword stuffing", "texts=stuffed",
         "One text says “soup” 100 times. It wins a plain count, and loses under BM25.";
+    "counted-by-hand", "Your search, ranked by count", "ranking=count&by-hand=on&seed=1",
+        "Six texts are in the index, and the hit with the most matches ranks first. Search for Thai soup, or add a text of your own.";
 
     ["An index that changes"]
     "segments", "Buffer and segments", "refresh=3500&segments=2",
@@ -125,6 +127,7 @@ const TRIALS: &[Trial] = &[
     Trial::Shows("changing", DROPPED),
     Trial::Shows("stuffed", DISAGREE),
     Trial::Shows("stuffed&b=0", STUFFED_WINS),
+    Trial::Shows("stuffed&b=0", REPEATS_WIN),
     best_score("london&ranking=fts5&k1=120", 0.944_383_506_122, 1e-11),
     printed_score("london", 0.937_294_72, RANK_BM25),
     Trial::Differs(&printed_score("explain", 1.694_359_7, EXPLAIN), LAST_DIGIT),
@@ -180,6 +183,7 @@ impl Lab for FullTextSearch {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: story::GUIDE,
         practice: story::PRACTICE,
         questions: super::questions::QUESTIONS,

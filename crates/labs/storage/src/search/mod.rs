@@ -4,8 +4,8 @@
 //! The `observer` keeps the texts, and checks each reply by reading all of them.
 //!
 //! Read the algorithm first: `params.rs`, `collection.rs`, `index.rs`, `query.rs`, `walk.rs`, `model.rs`, `observer.rs`
-//! and `properties.rs`. The teaching builds on it: `card.rs`, `play.rs`, `story.rs`, `questions.rs`, `lesson.md`,
-//! `view/` and `real/`.
+//! and `properties.rs`. The teaching builds on it: `card.rs`, `play.rs`, `fix.rs`, `story.rs`, `questions.rs`,
+//! `lesson.md`, `view/` and `real/`.
 
 // The algorithm.
 mod collection;
@@ -20,6 +20,7 @@ mod walk;
 
 // The teaching.
 mod card;
+mod fix;
 mod play;
 #[cfg(any(test, feature = "view"))]
 mod published;

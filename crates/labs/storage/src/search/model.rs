@@ -391,6 +391,8 @@ impl Model for FullTextSearch {
                 let segments = state.index.segments.len();
                 cx.tell(Fact::Forced { is_merge: true, is_idle: segments == 0 });
                 if segments > 0 {
+                    // By hand, the observer may have no answer yet to compare with that after the merge.
+                    self.ask(state);
                     self.merge(state, 0..segments, cx);
                 }
             }

@@ -1,4 +1,4 @@
-//! The three steps of *Play*: search and write, stuff a text with one word, and ask what stuffing can win.
+//! The first two steps of *Play*: search and write, then stuff a text with one word.
 
 use super::collection::REPEATS;
 use super::index;
@@ -6,7 +6,7 @@ use super::messages::{Action, Fact};
 use super::model::{FullTextSearch, IDS_MAX, LIVE_MAX, State};
 use super::observer::Difference;
 use super::params::Scoring;
-use super::properties::is_reply_right;
+use super::properties::{do_repeats_win, is_reply_right};
 use super::query::{self, check_query, check_text};
 use crate::words::all_of;
 use kernel::{Machine, Tone};
@@ -15,9 +15,9 @@ use lab_kit::play::{Field, Outcome, Play, Script, Typed, facts, frame};
 use text_index::{DocId, Form, Simple};
 
 pub const PLAY: Play = Play {
-    preset: "by-hand",
+    preset: "counted-by-hand",
     script: Some("menu"),
-    param: "ranking",
+    param: "words",
     fields: &[
         Field {
             label: "Your query",
@@ -227,22 +227,27 @@ fn stuffed(model: &FullTextSearch, state: &State) -> Option<Outcome> {
             Tone::Lost,
             format!("and ranks first for “{query}”. A plain count rewards every repeat in full."),
         ),
-        Some(0) => (
+        Some(0) if !do_repeats_win(state) => (
             Tone::Wait,
+            format!("and ranks first for “{query}”. No other hit has all of its words."),
+        ),
+        Some(0) => (
+            Tone::Lost,
             format!(
-                "and ranks first for “{query}”. BM25 limits its lead: each repeat adds less than the last."
+                "and ranks first for “{query}”. Each repeat adds less than the last, but together they win."
             ),
         ),
         Some(rank) if is_counted => {
             (Tone::Plain, format!("and is hit {} of {all} for “{query}”.", rank + 1))
         }
-        Some(rank) => (
-            Tone::Ok,
-            format!(
-                "but is only hit {} of {all} for “{query}”. In BM25, each repeat adds less, and length counts against a text.",
-                rank + 1
-            ),
-        ),
+        Some(rank) => {
+            let why = match (model.settings.k1, model.settings.b) {
+                (0, _) => "Its repeats added nothing to its score.",
+                (_, 0) => "Each repeat added less than the last.",
+                _ => "Each repeat added less than the last, and its length counted against it.",
+            };
+            (Tone::Ok, format!("but is only hit {} of {all} for “{query}”. {why}", rank + 1))
+        }
     };
     Some(Outcome::new(tone, &format!("Text {id} says “{word}” {REPEATS} times, {result}")))
 }
@@ -277,6 +282,24 @@ mod tests {
     fn stuffing_wins_a_plain_count_and_loses_under_bm25() {
         assert!(after("by-hand", &["ask Thai soup", "stuff"]).contains("only hit 3 of 3"));
         assert!(after("by-hand&ranking=count", &["stuff"]).contains("ranks first"));
+    }
+
+    #[test]
+    fn a_win_is_blamed_on_the_repeats_only_beside_a_hit_with_the_same_words() {
+        assert!(after("by-hand", &["ask soup", "stuff"]).ends_with("together they win."));
+        assert!(after("by-hand&k1=0", &["ask soup", "stuff"]).contains("added nothing"));
+        let alone = after("by-hand&k1=0", &["ask fish OR noodle", "stuff"]);
+        assert!(alone.ends_with("No other hit has all of its words."), "{alone}");
+    }
+
+    #[test]
+    fn a_tie_is_no_win_of_the_repeats() {
+        let presses = ["delete 3", "stuff", "write Thai soup", "ask \"Thai soup\""];
+        let entry = lab_kit::testing::entry::<FullTextSearch>();
+        let (run, _) = lab_kit::presses::pressed(entry, "by-hand&k1=0", &presses);
+        let state = frame::<FullTextSearch>(run.machine()).unwrap().state;
+        assert_eq!(Some(state.reply.0.hits[0].id), state.stuffed());
+        assert!(!do_repeats_win(state));
     }
 
     #[test]
@@ -326,6 +349,13 @@ mod tests {
         assert!(after("by-hand&refresh=3000", &["refresh"]).starts_with("The buffer is empty"));
         assert!(after("by-hand&refresh=3000", &["break"]).starts_with("Text 7 says “soup”"));
         assert!(after("by-hand", &["break", "unstuff"]).contains("the stuffed text, is deleted."));
+    }
+
+    #[test]
+    fn a_merge_before_the_first_query_violates_nothing() {
+        let entry = lab_kit::testing::entry::<FullTextSearch>();
+        let (run, text) = lab_kit::presses::pressed(entry, "by-hand", &["merge"]);
+        assert!(lab_kit::testing::broken(&run).is_empty() && !text.contains("wrong"), "{text}");
     }
 
     #[test]

@@ -19,6 +19,7 @@ pub const NOT_YET: &str = "A text is written, but not found yet";
 pub const DROPPED: &str = "A merge drops a deleted text";
 pub const DISAGREE: &str = "BM25 and the plain count disagree";
 pub const STUFFED_WINS: &str = "The stuffed text beats all other hits";
+pub const REPEATS_WIN: &str = "Repeats alone put the stuffed text first";
 
 pub const LAWS: &[Law<FullTextSearch>] = &[
     Law::always(SAME_AS_READING, |_, state: &State, _| {
@@ -44,7 +45,21 @@ pub const LAWS: &[Law<FullTextSearch>] = &[
     Law::sometimes(STUFFED_WINS, |_, state: &State, _| {
         seen(matches!(&state.reply.0.hits[..], [first, _, ..] if Some(first.id) == state.stuffed()))
     }),
+    Law::sometimes(REPEATS_WIN, |_, state: &State, _| seen(do_repeats_win(state))),
 ];
+
+/// Whether the stuffed text has the highest score of all, although another hit has the same words of the query.
+pub fn do_repeats_win(state: &State) -> bool {
+    let [first, others @ ..] = &state.reply.0.hits[..] else { return false };
+    Some(first.id) == state.stuffed()
+        && others.iter().all(|hit| hit.score < first.score)
+        && others.iter().any(|hit| have_same_words(hit, first))
+}
+
+fn have_same_words(hit: &Hit, other: &Hit) -> bool {
+    let [ours, theirs] = [hit, other].map(|it| it.bm25.parts.iter().map(|part| &part.terms));
+    ours.eq(theirs)
+}
 
 /// Whether the hits and scores of the latest query are right.
 pub fn is_reply_right(state: &State) -> Holds {
@@ -101,10 +116,8 @@ fn covers(hit: &Hit, other: &Hit) -> bool {
 /// Compares the stuffed text with each hit that has the same words of the query.
 fn saturates(state: &State) -> Holds {
     let Some(stuffed) = state.stuffed().and_then(|id| state.reply.0.hit(id)) else { return Ok(()) };
-    let words =
-        |hit: &Hit| hit.bm25.parts.iter().map(|part| part.terms.clone()).collect::<Vec<_>>();
     let is_dwarfed = |hit: &&Hit| {
-        hit.score > 0.0 && stuffed.score >= 10.0 * hit.score && words(hit) == words(stuffed)
+        hit.score > 0.0 && stuffed.score >= 10.0 * hit.score && have_same_words(hit, stuffed)
     };
     state.reply.0.hits.iter().find(is_dwarfed).map_or(Ok(()), |hit| {
         let times = fixed(stuffed.score / hit.score, 1);

@@ -234,6 +234,6 @@ pub const GUIDE: Guide = Guide {
             without: COUNTED,
         },
     ],
-    paced: &["by-hand"],
+    paced: &["by-hand", "counted-by-hand"],
     ..lesson::GUIDE
 };

@@ -15,8 +15,8 @@ pub(super) use play::PLAY;
 
 use super::pool::Pool;
 use super::tree::{Cut, Page, PageId, Policy, Shape, Touch, Tree};
-use super::{IndexPages, Setup, properties};
-use kernel::{Class, Cx, Draw, Figure, Holds, Law, Model, Said, Search, Span};
+use super::{IndexPages, KeyKind, Setup, properties};
+use kernel::{Class, Cx, Draw, Figure, Holds, Law, Model, Said, Search, Span, rng};
 use lab_kit::check::seen;
 use lab_kit::play::Driver;
 use words::{Action, Event, Fact, Request};
@@ -32,6 +32,8 @@ const KEYS_MAX: usize = 40;
 const RANDOM_END: Key = 100;
 /// They leave a full leaf where the example of the field belongs.
 const FIRST_KEYS: [Key; 8] = [4, 12, 21, 30, 58, 65, 37, 80];
+/// The rows of *Break it*.
+const GROWTH: usize = 20;
 const BEAT: Span = Span::millis(500);
 
 /// The parameters.
@@ -39,6 +41,8 @@ const BEAT: Span = Span::millis(500);
 struct OneTree {
     policy: Policy,
     pool_pages: u32,
+    /// Whether the ids of the rows by which the table grows are random. Otherwise they ascend.
+    has_random_ids: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -150,6 +154,10 @@ impl State {
         (1..RANDOM_END).filter(|key| !self.has(*key)).collect()
     }
 
+    fn can_grow(&self) -> bool {
+        self.keys.len() + GROWTH <= KEYS_MAX && self.next_key() + GROWTH as Key <= KEY_MAX + 1
+    }
+
     /// The smallest key below a page. Without deletes, that is its separator.
     fn smallest(&self, page: PageId) -> Key {
         match self.children_of(page).first() {
@@ -221,6 +229,29 @@ impl State {
 }
 
 impl OneTree {
+    fn grow(&self, state: &mut State, cx: &mut Cx<'_, OneTree>) {
+        for _ in 1..GROWTH {
+            let key = self.new_ids(state)[0];
+            state.put(key).into_iter().for_each(|touch| state.pool.touch(touch));
+        }
+        cx.tell(Fact::Grew { is_random: self.has_random_ids });
+        // The row that is shown needs the disk, if any can. A split would distract from that.
+        let ids = self.new_ids(state);
+        let shown = ids.iter().min_by_key(|key| {
+            let leaf = state.tree.leaf_of(**key);
+            (!state.is_on_disk(leaf), state.keys_of(leaf).len() == PAGE_KEYS)
+        });
+        state.begin(Request::Insert(*shown.unwrap_or(&ids[0])), cx);
+    }
+
+    /// The ids that the next row may get. Random ones come in an order that is the same in each run.
+    fn new_ids(&self, state: &State) -> Vec<Key> {
+        match self.has_random_ids {
+            true => kernel::order::sorted(state.free_keys(), |key| (rng::mix(*key as u64), 0)),
+            false => vec![state.next_key()],
+        }
+    }
+
     fn holding(&self, keys: &[Key]) -> State {
         let shape = Shape::new(64, 8, 4).expect("three keys fit into such a page");
         let (tree, pool) = (Tree::new(shape, self.policy), Pool::new(self.pool_pages));
@@ -308,7 +339,11 @@ impl Model for OneTree {
     }
 
     fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
-        out.extend(Some(Action::Restore).filter(|action| self.accepts(state, action)));
+        // One path and two more pages.
+        let tight = u32::from(state.tree.height()) + 2;
+        let shrink = (tight < state.pool.room()).then_some(Action::Pool(tight));
+        let all = [Action::Restore, Action::Grow].into_iter().chain(shrink);
+        out.extend(all.filter(|action| self.accepts(state, action)));
     }
 
     fn accepts(&self, state: &State, action: &Action) -> bool {
@@ -317,6 +352,7 @@ impl Model for OneTree {
                 Action::Next => state.next_key() <= KEY_MAX,
                 Action::Pool(pages) => *pages != state.pool.room(),
                 Action::Restore => state.pool.room() < self.pool_pages,
+                Action::Grow => state.can_grow(),
                 Action::Ask(_) | Action::Random | Action::Clear => true,
             }
     }
@@ -334,6 +370,7 @@ impl Model for OneTree {
                 *state = self.holding(&[]);
                 cx.tell(Fact::Cleared);
             }
+            Action::Grow => self.grow(state, cx),
             Action::Restore => self.on_action(state, Action::Pool(self.pool_pages), cx),
             Action::Pool(pages) => {
                 state.pool.resize(pages);
@@ -390,7 +427,11 @@ impl Driver for OneTree {
     const BY_CLOCK: bool = false;
 
     fn build(params: &[i64]) -> Result<OneTree, String> {
-        Setup::of(params).map(|it| OneTree { policy: it.policy, pool_pages: it.pool_pages })
+        Setup::of(params).map(|it| OneTree {
+            policy: it.policy,
+            pool_pages: it.pool_pages,
+            has_random_ids: it.key == KeyKind::UuidV4,
+        })
     }
 
     fn concerns(&self, law: &str) -> bool {
@@ -399,7 +440,7 @@ impl Driver for OneTree {
 
     fn warning(&self, state: &State, law: &str) -> Option<String> {
         let (room, pages) = (state.pool.room(), state.tree.pages());
-        (law == properties::FITS && room < pages)
+        (law == properties::FITS && room < pages && state.pool.traffic().read > 0)
             .then(|| format!("Slow: only {room} of {pages} pages fit in memory"))
     }
 

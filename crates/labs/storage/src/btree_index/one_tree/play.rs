@@ -1,7 +1,7 @@
-//! The three steps of *Play*: insert a key, let the tree outgrow its memory, and ask whether an insert needs the disk.
+//! The first two steps of *Play*: insert a key, then let the tree outgrow its memory.
 
-use super::words::{Action, Request};
-use super::{KEY_MAX, KEYS_MAX, Key, OneTree, PAGE_KEYS, Phase, State, Trip};
+use super::words::{Action, Fact, Request};
+use super::{GROWTH, KEY_MAX, KEYS_MAX, Key, OneTree, Phase, State, Trip};
 use crate::btree_index::action::Which;
 use crate::btree_index::model::IndexPages;
 use crate::words::all_of;
@@ -9,14 +9,14 @@ use kernel::{Machine, Tone};
 use lab_kit::measure::numbers::counted;
 use lab_kit::play::{AnyDriver, Field, Outcome, Play, Script, Typed, facts, frame};
 
-/// The pool that *Break it* leaves: hardly more than the way down to a row.
+/// The pool that *Break it* leaves to the four tables: hardly more than the way down to a row.
 const BROKEN_POOL: u32 = 6;
 
 pub const PLAY: Play = Play {
-    preset: "one-tree",
+    preset: "small-pool",
     script: Some("four-keys"),
     param: "pool",
-    by_hand_params: &["split", "pool", "fill"],
+    by_hand_params: &["split", "pool", "fill", "key"],
     driver: Some(AnyDriver::of::<OneTree>()),
     buttons: &["next|insert:100", "random|look-up:recent"],
     fields: &[Field {
@@ -65,6 +65,9 @@ fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
         Action::Next if state.next_key() > KEY_MAX => format!(
             "The tree has {KEY_MAX}, the largest key here. Insert a smaller key, or press “Start again”."
         ),
+        Action::Grow => format!(
+            "This picture has no room for {GROWTH} more rows. Press “Empty the tree” first."
+        ),
         Action::Pool(_) | Action::Restore => {
             format!("The memory has {} pages already.", state.pool.room())
         }
@@ -72,54 +75,18 @@ fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
     })
 }
 
-fn state<'a>(script: &'a Script) -> Option<&'a State> {
-    script.frame::<OneTree>().map(|frame| frame.state)
-}
-
-/// Memory keeps one path and two more pages. Then a key comes whose leaf is on disk.
+/// The table grows. A tree whose picture has no room for that is emptied first.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
     }
-    let play = |script: &mut Script, action: Action| {
-        script.act(&action.text())?;
-        script.settle()
-    };
     script.settle()?;
-    let room = |state: &State| u32::from(state.tree.height()) + 2;
-    let mut added = Vec::new();
-    while state(script).is_some_and(|it| it.tree.pages() <= room(it)) {
-        play(script, Action::Next).or_else(|| play(script, Action::Random))?;
-        added.push(state(script)?.trip.as_ref()?.request.key());
+    if script.act(&Action::Grow.text()).is_some() {
+        return Some(Action::Grow.words());
     }
-    let room = room(state(script)?);
-    let shrinks = state(script)?.pool.room() > room;
-    if shrinks {
-        play(script, Action::Pool(room))?;
-    }
-    let state = state(script)?;
-    let is_on_disk = |key: &Key| state.is_on_disk(state.tree.leaf_of(*key));
-    // A split would distract from the disk.
-    let would_split = |key: &Key| state.keys_of(state.tree.leaf_of(*key)).len() == PAGE_KEYS;
-    let free = state.free_keys().into_iter().rev().filter(is_on_disk).min_by_key(would_split);
-    let request = match free.filter(|_| !state.is_full()) {
-        Some(key) => Request::Insert(key),
-        None => Request::Find(state.keys.iter().copied().find(is_on_disk)?),
-    };
-    script.act(&Action::Ask(request).text())?;
-    let grow = match added[..] {
-        [] => None,
-        [key] => Some(format!("insert {key}")),
-        _ => Some(format!("insert {} more keys", added.len())),
-    };
-    let mut moves = Vec::from_iter(grow);
-    moves.extend(shrinks.then(|| format!("shrink the memory to {room} pages")));
-    let then = if moves.is_empty() { "" } else { "then " };
-    let why = if shrinks { "" } else { ", whose leaf is on disk" };
-    moves.push([then, &request.words().to_lowercase(), why].concat());
-    let mut label = moves.join(", ");
-    label[..1].make_ascii_uppercase();
-    Some(label)
+    script.act(&Action::Clear.text())?;
+    script.act(&Action::Grow.text())?;
+    Some(format!("Empty the table, and let it grow by {GROWTH} rows"))
 }
 
 fn plain_fault(
@@ -137,7 +104,33 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let Some(trip) = &frame.state.trip else {
         return Some(Outcome::of_change(&facts(&frame).next()?.said(), "Insert a key."));
     };
-    Some(of_trip(frame.state, trip).marking(trip.request.words()))
+    let before = facts(&frame).skip_while(|fact| !matches!(fact, Fact::Began(_))).nth(1);
+    let outcome = match before {
+        Some(fact @ Fact::Grew { .. }) if trip.is_over() => grown(frame.state, trip, fact),
+        _ => of_trip(frame.state, trip),
+    };
+    Some(outcome.marking(trip.request.words()))
+}
+
+/// What the last of many new rows has cost.
+fn grown(state: &State, trip: &Trip, growth: &Fact) -> Outcome {
+    let (room, pages, key) = (state.pool.room(), state.tree.pages(), trip.request.key());
+    let (tone, text) = match (trip.from_disk.is_empty(), room < pages) {
+        (false, _) => slowed(state, trip),
+        (true, true) => (
+            Tone::Ok,
+            format!(
+                "Only {room} of {pages} pages fit in memory, but the path of key {key} was among them: no read from disk."
+            ),
+        ),
+        (true, false) => (
+            Tone::Ok,
+            format!(
+                "All {pages} pages still fit in memory, so key {key} needed no read from disk."
+            ),
+        ),
+    };
+    Outcome::new(tone, &format!("{}. {text}", growth.said().text))
 }
 
 fn of_trip(state: &State, trip: &Trip) -> Outcome {
@@ -173,7 +166,7 @@ fn inserted(state: &State, trip: &Trip) -> String {
                 "Its leaf was full, and passed keys to a neighbour instead of splitting."
             }
             _ if state.keys.last() == Some(&key) && state.tree.height() > 1 => {
-                "The largest key always goes to the last leaf, so ascending keys need few pages in memory."
+                "It is the largest key, so it went to the last leaf, which had room."
             }
             _ => "Its leaf had room, so no other page changed.",
         };

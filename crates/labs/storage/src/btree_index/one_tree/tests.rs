@@ -21,6 +21,13 @@ fn press(run: &mut Run, action: &str) -> String {
     sentence(run)
 }
 
+/// A row comes whose leaf has left a memory of four pages.
+fn squeeze(run: &mut Run) -> String {
+    press(run, "put:42");
+    press(run, "pool:4");
+    press(run, "put:20")
+}
+
 fn break_it(run: &mut Run) -> String {
     entry::<IndexPages>().fault(run.machine()).unwrap().take(run).unwrap();
     sentence(run)
@@ -48,15 +55,23 @@ fn a_scan_follows_the_links_until_a_key_ends_its_range() {
 
 #[test]
 fn in_a_small_memory_other_keys_need_the_disk_and_ascending_ones_do_not() {
-    let mut run = start();
-    press(&mut run, "put:42");
-    let harm = break_it(&mut run);
+    let harm = squeeze(&mut start());
     assert!(harm.contains("1 slow read from disk and 1 write, because only 4 of 5"), "{harm}");
-    run = start();
-    press(&mut run, "clear");
-    break_it(&mut run);
-    press(&mut run, "next");
-    assert!(!press(&mut run, "next").contains("disk"));
+    for first in ["put:42", "clear", "put:999", "scan:0-99", "grow"] {
+        for (change, is_slow) in [("key=uuid-v4", true), ("key=uuid-v7", false), ("pool=32", false)]
+        {
+            let mut run = entry::<IndexPages>().run(&format!("small-pool&{change}")).unwrap();
+            press(&mut run, first);
+            let text = break_it(&mut run);
+            assert_eq!(text.contains("slow read"), is_slow, "{first}, {change}: {text}");
+        }
+    }
+}
+
+#[test]
+fn the_menu_offers_a_smaller_memory() {
+    let menu = entry::<IndexPages>().menu(start().machine());
+    assert!(menu.iter().any(|offer| offer.text == "pool:4"));
 }
 
 #[test]
@@ -64,20 +79,20 @@ fn every_tree_up_to_the_limit_can_be_broken_and_drawn() {
     for (split, action) in
         [("middle", "next"), ("middle", "random"), ("edge", "next"), ("shared", "random")]
     {
-        let mut run = entry::<IndexPages>().run(&format!("one-tree&split={split}")).unwrap();
+        let mut run = entry::<IndexPages>().run(&format!("small-pool&split={split}")).unwrap();
         while !press(&mut run, action).contains("ends at 40 keys") {
             #[cfg(feature = "view")]
             assert_drawn_apart(frame::<OneTree>(run.machine()).unwrap().state);
         }
         assert_eq!(frame::<OneTree>(run.machine()).unwrap().state.tree.rows(), 40);
-        assert!(break_it(&mut run).contains("from disk"));
+        assert!(break_it(&mut run).starts_with("20 new rows come"));
     }
 }
 
 #[test]
 fn after_the_repair_a_slow_read_blames_the_smaller_memory_of_before() {
     let mut run = start();
-    break_it(&mut run);
+    squeeze(&mut run);
     let repair = entry::<IndexPages>().repair(run.machine()).unwrap();
     press(&mut run, &repair.text);
     let text = press(&mut run, "scan:0-999");
@@ -87,9 +102,12 @@ fn after_the_repair_a_slow_read_blames_the_smaller_memory_of_before() {
 }
 
 #[test]
-fn the_fault_names_each_key_that_it_inserts() {
-    let label = entry::<IndexPages>().fault(start().machine()).unwrap().label;
-    assert_eq!(label, "Insert 81, shrink the memory to 4 pages, then insert 20");
+fn the_fault_says_when_it_empties_the_table() {
+    let label = |run: &Run| entry::<IndexPages>().fault(run.machine()).unwrap().label;
+    let mut run = start();
+    assert_eq!(label(&run), "Let the table grow by 20 rows");
+    break_it(&mut run);
+    assert_eq!(label(&run), "Empty the table, and let it grow by 20 rows");
 }
 
 #[test]
@@ -124,7 +142,7 @@ fn a_long_scan_names_all_its_keys_and_opens_their_leaves() {
 #[test]
 fn one_tree_has_figures_and_all_properties_of_the_lab() {
     let mut run = start();
-    break_it(&mut run);
+    squeeze(&mut run);
     assert!(run.machine().figures().iter().any(|it| it.key == "read" && it.value == Some(1.0)));
     let warning = entry::<IndexPages>().warning(run.machine(), super::properties::FITS);
     assert_eq!(warning.unwrap(), "Slow: only 4 of 5 pages fit in memory");

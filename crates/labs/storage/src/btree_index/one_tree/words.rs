@@ -1,6 +1,6 @@
 //! Requests, actions and facts, with their words.
 
-use super::{KEY_MAX, Key, Phase, Split};
+use super::{GROWTH, KEY_MAX, Key, Phase, Split};
 use crate::btree_index::params::POOL_PAGES_MAX;
 use kernel::{Said, Tone};
 
@@ -25,6 +25,8 @@ pub(super) enum Action {
     Pool(u32),
     /// Gives a shrunk pool the pages of the parameter again.
     Restore,
+    /// Inserts many rows with the ids of the parameter. Only the last is shown page by page.
+    Grow,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -40,6 +42,7 @@ pub(super) enum Fact {
     Reached(Request, Phase),
     Cleared,
     Resized(u32),
+    Grew { is_random: bool },
 }
 
 fn key(text: &str) -> Option<Key> {
@@ -84,6 +87,7 @@ impl Action {
             Action::Clear => "Empty the tree".to_owned(),
             Action::Pool(pages) => format!("Give the buffer pool {pages} pages"),
             Action::Restore => "Restore the memory".to_owned(),
+            Action::Grow => format!("Let the table grow by {GROWTH} rows"),
         }
     }
 
@@ -98,6 +102,7 @@ impl Action {
             Action::Clear => "clear".to_owned(),
             Action::Pool(pages) => format!("pool:{pages}"),
             Action::Restore => "restore".to_owned(),
+            Action::Grow => "grow".to_owned(),
         }
     }
 
@@ -109,7 +114,7 @@ impl Action {
             Some(("pool", rest)) => {
                 rest.parse().ok().filter(|it| (2..=POOL_PAGES_MAX).contains(it)).map(Action::Pool)
             }
-            _ => [Action::Next, Action::Random, Action::Clear, Action::Restore]
+            _ => [Action::Next, Action::Random, Action::Clear, Action::Restore, Action::Grow]
                 .into_iter()
                 .find(|it| it.text() == text),
         }
@@ -142,6 +147,10 @@ impl Fact {
             )),
             Fact::Cleared => {
                 Said::mark(Tone::Plain, "the tree is empty: its root is its only leaf")
+            }
+            Fact::Grew { is_random } => {
+                let order = if is_random { "random" } else { "ascending" };
+                Said::mark(Tone::Plain, format!("{GROWTH} new rows come, with {order} ids"))
             }
             Fact::Resized(pages) => {
                 Said::mark(Tone::Plain, format!("the buffer pool has room for {pages} pages"))

@@ -101,6 +101,13 @@ fn a_cached_tree_finds_a_missed_write_but_no_flipped_bit() {
 }
 
 #[test]
+fn a_rebuild_on_different_roots_finds_a_flipped_bit_only_beside_a_missed_write() {
+    let left = |actions| differing(&repaired("keys=16&mistake=on-difference", actions));
+    assert_eq!(left(&["flip 5", "write 12"]), [0; 0]);
+    assert_eq!(left(&["flip 5"]), [5]);
+}
+
+#[test]
 fn equal_changes_cancel_only_under_xor() {
     let left = |scene| differing(&LAB.play(scene, &[Rest])).len();
     assert_eq!([left("keys=16&missed=2"), left("keys=16&missed=2&mistake=xor")], [0, 2]);
