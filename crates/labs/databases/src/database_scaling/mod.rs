@@ -23,6 +23,7 @@ mod table;
 
 // The teaching.
 mod card;
+mod fix;
 mod formulas;
 mod play;
 mod questions;

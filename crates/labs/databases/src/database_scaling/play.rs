@@ -1,29 +1,19 @@
-//! The three steps of *Play*: like a post and read it, read from a replica that lags, and ask whether Ann can miss
-//! her own write.
+//! The first steps of *Play*: like a post and read it, and then read from a replica that lags.
 
 use super::cluster::Name;
 use super::messages::{Action, Fact};
 use super::observer::Answer;
-use super::params::{DatabaseScaling, MACHINES, Mistake};
+use super::params::{DatabaseScaling, MACHINES};
 use super::query::{Query, User};
 use super::state::State;
 use kernel::{Machine, Model, Tone};
-use lab_kit::play::{Outcome, Play, Script, Switch, facts, frame};
-
-const FIX: &str = "To fix that, choose “Read your writes”.";
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
     preset: "by-hand",
     script: Some("replicas"),
     param: "layout",
     buttons: &["like", "read", "replicate"],
-    switch: Some(Switch {
-        param: "mistake",
-        values: [
-            (Mistake::AnyReplica as i64, "Ignore the lag"),
-            (Mistake::None as i64, "Read your writes"),
-        ],
-    }),
     outcome,
     refusal,
     is_idle: Some(is_idle),
@@ -132,7 +122,7 @@ fn answered(state: &State, answer: &Answer) -> (Tone, String) {
             .filter(|it| it.is_replica())
             .map(|it| format!(" {} answered before the write had reached it.", it.title()));
         let (read, cause) = (answer.instead_of(cell), cause.unwrap_or_default());
-        return (Tone::Lost, format!("{harm}: she reads {read}.{cause} {FIX}"));
+        return (Tone::Lost, format!("{harm}: she reads {read}.{cause}"));
     }
     let (Query::Add(..) | Query::Read(..), Some(by), Some(cell)) = (query, by, answer.top()) else {
         return (Tone::Ok, format!("{answer}."));
@@ -201,8 +191,7 @@ mod tests {
             assert_eq!(
                 after("by-hand", presses),
                 "Ann misses her own write: she reads 3 likes, not 4. \
-                 Replica 1 answered before the write had reached it. \
-                 To fix that, choose “Read your writes”."
+                 Replica 1 answered before the write had reached it."
             );
             let fixed = after("by-hand&mistake=none", presses);
             assert!(fixed.contains("Replica 1 was behind her session"), "{fixed}");

@@ -26,6 +26,8 @@ pub enum Role {
     ByCustomer,
     /// An index by time, which also covers the price.
     ByTime,
+    /// An index by customer and then by time, which also covers friend and price.
+    ByCustomerAndTime,
     /// A hash table of whole orders by id.
     Buckets,
     /// Whole orders as they arrived, so that an id gives the page.
@@ -46,7 +48,7 @@ impl Role {
     /// Whether it is derived from the orders, so that a write can forget it.
     pub fn is_index(self) -> bool {
         use Role::*;
-        matches!(self, ByCustomer | ByTime | Edges | Points | Words | Tastes)
+        matches!(self, ByCustomer | ByTime | ByCustomerAndTime | Edges | Points | Words | Tastes)
     }
 
     /// The field by which it is sorted, if it is a tree.
@@ -54,7 +56,8 @@ impl Role {
         match self {
             Role::Rows | Role::Dishes => Some(Field::Id),
             Role::Sorted(field) => Some(field),
-            Role::ByCustomer => Some(Field::Customer),
+            // Entries with the same key are sorted by id, and ids ascend with the time.
+            Role::ByCustomer | Role::ByCustomerAndTime => Some(Field::Customer),
             Role::ByTime => Some(Field::Minute),
             _ => None,
         }
@@ -68,6 +71,7 @@ impl Role {
             Role::Dishes => vec![Id, Dishes],
             Role::Sorted(_) | Role::Buckets | Role::Numbered => Field::ALL.to_vec(),
             Role::ByCustomer | Role::Edges => vec![Id, Customer, Friend],
+            Role::ByCustomerAndTime => vec![Id, Customer, Friend, Minute, Price],
             Role::Column(field) => vec![Id, field],
             Role::ByTime | Role::Points => vec![Id, Minute, Price],
             Role::Words => vec![Id, Note],

@@ -48,6 +48,14 @@ pub const METRICS: &[Metric<Databases>] = &[
     }),
     sample("b_tree_read", "B+ tree: pages a read", "", |it| read(it, B_TREE)),
     sample("lsm_read", "LSM tree: pages a read", "", |it| read(it, LSM_TREE)),
+    sample("rows_read", "Rows: pages that a query reads", "", |fact| match fact {
+        Fact::Asked(_) => pages(fact, Layout::Rows),
+        _ => None,
+    }),
+    sample("rows_changed", "Rows: pages that a new order changes", "", |fact| match fact {
+        Fact::Written(it) => Some(it.changed[Layout::Rows as usize].count.into()),
+        _ => None,
+    }),
 ];
 
 fn pages(fact: &Fact, layout: Layout) -> Option<i64> {

@@ -23,6 +23,7 @@ mod trees;
 
 // The teaching.
 mod card;
+mod fix;
 mod metrics;
 mod play;
 mod questions;

@@ -20,6 +20,9 @@ kernel::choices! {
         /// Those that a question of the mix uses.
         ForTheMix = "for-the-mix",
         All = "all",
+        Customer = "customer",
+        /// One composite index.
+        CustomerThenTime = "customer-then-time",
     }
 }
 
@@ -63,7 +66,8 @@ kernel::params! {
         major orders: u16 = 512, Log(16, 4_096), "Orders";
         /// The secondary indexes of Rows and Documents. “All” adds words and vectors.
         major indexes: Indexes = 2, Indexes::RANGE, "Indexes",
-            labels: &["none", "customer and time", "those that the mix uses", "all"];
+            labels: &["none", "customer and time", "those that the mix uses", "all", "customer",
+                "one on (customer, time)"];
         /// Whether an LSM tree merges new orders into one run for each level, or collects several runs first.
         major compaction: Compaction = 0, Compaction::RANGE, "Compaction";
         /// A new order misses the indexes, a read skips the memtable, or a merged run keeps an old Bloom filter.

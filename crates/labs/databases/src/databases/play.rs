@@ -1,5 +1,6 @@
-//! The three steps of *Play*: find an order, write one past the indexes, and ask whether the stores can disagree.
+//! The first steps of *Play*: find an order, and then send a query that no index serves.
 
+use super::file::Role;
 use super::model::{ADDED_MAX, Action, Databases, Fact};
 use super::order::Field::{Customer, Id};
 use super::params::Compare;
@@ -8,9 +9,9 @@ use super::reader::Plan;
 use super::shop::{Asked, Grade};
 use super::store::Layout;
 use super::words;
-use kernel::{Machine, Model, Tone};
+use kernel::{Machine, Tone};
 use lab_kit::measure::numbers::counted;
-use lab_kit::play::{Field, Outcome, Play, Script, Switch, Typed, facts, frame};
+use lab_kit::play::{Field, Naive, Outcome, Play, Script, Switch, Typed, facts, frame};
 
 pub const PLAY: Play = Play {
     preset: "by-hand",
@@ -32,6 +33,10 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
+    naive: Some(Naive {
+        change: "indexes=customer",
+        note: "On an SQL store that can look up only an order’s id and its customer.",
+    }),
     tested: super::story::TESTED,
     ..Play::NONE
 };
@@ -42,10 +47,11 @@ fn ask(topic: Topic, id: &str) -> Result<String, String> {
 }
 
 fn fault(script: &mut Script) -> Option<String> {
+    if script.plays_by_itself() {
+        return script.inject::<Databases>(|_, _| Some(Action::Import));
+    }
     script.settle()?;
-    let text = script.frame::<Databases>()?.model.write_action(&Action::Import);
-    script.act(&text)?;
-    Some("Write an order, skip the index".to_owned())
+    script.inject::<Databases>(|_, _| Some(Action::Ask(Topic::Hour)))
 }
 
 fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
@@ -143,6 +149,21 @@ fn answered(asked: &Asked, shown: &[Layout]) -> Outcome {
             &format!("{found}. But {} answers {given}: {cause}.", store(wrong, shown)),
         );
     }
+    if topic == Topic::Hour {
+        let reply = asked.reply(Layout::Rows);
+        let (pages, rows) = (counted(reply.trace.count, "page"), store(Layout::Rows, shown));
+        let (tone, how) = match reply.plan {
+            Plan::Scan => (Tone::Lost, "its whole table. This full scan grows with every order"),
+            Plan::Only(Role::ByCustomerAndTime) => {
+                (Tone::Lost, "its whole index. That scan still grows with every order")
+            }
+            _ => (Tone::Ok, "only that hour’s part of its time index"),
+        };
+        return Outcome::new(
+            tone,
+            &format!("{found}. For that one hour, {rows} read {pages}: {how}."),
+        );
+    }
     let [least, most] = extremes(shown, |it| asked.reply(it).trace.count).map(|(layout, count)| {
         let plan = words::plan(asked.reply(layout).plan);
         format!("{} in {} ({plan})", counted(count, "page"), store(layout, shown))
@@ -187,17 +208,24 @@ mod tests {
     }
 
     #[test]
-    fn the_fault_makes_the_index_miss_an_order() {
+    fn an_index_that_begins_with_the_customer_finds_a_customer_but_no_hour() {
+        let after = |press| sentence::<Databases>("by-hand&indexes=customer-then-time", &[press]);
+        assert!(after("customer:315").contains("in the SQL store (index, then orders)"));
+        assert!(after("break").contains("its whole index"));
+    }
+
+    #[test]
+    fn an_import_makes_the_index_miss_an_order() {
         assert_eq!(
-            after(&["order:315", "break"]),
+            after(&["order:315", "import"]),
             "Order 513 is from customer 3, who has 6 orders. \
              But the SQL store answers 5 orders: a write has skipped its index."
         );
     }
 
     #[test]
-    fn only_the_store_with_an_index_misses_the_order_of_the_fault() {
-        let (run, _) = pressed(entry::<Databases>(), "by-hand", &["break"]);
+    fn only_the_store_with_an_index_misses_an_imported_order() {
+        let (run, _) = pressed(entry::<Databases>(), "by-hand", &["import"]);
         let latest = &frame::<Databases>(run.machine()).unwrap().state.latest.0;
         let Some(Fact::Asked(asked)) = latest else { panic!("{latest:?}") };
         assert_eq!(Layout::PAIR.map(|it| asked.missing(it)), [vec![513], vec![]]);

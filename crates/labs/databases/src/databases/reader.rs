@@ -111,7 +111,9 @@ impl Reader<'_> {
             self.plan = Plan::Columns;
             return self.complete(times, &[Field::Price]);
         }
-        self.scan(&[Field::Minute, Field::Price])
+        // Each customer may have an order in that hour, so the whole composite index is read.
+        self.only(Role::ByCustomerAndTime, None)
+            .unwrap_or_else(|| self.scan(&[Field::Minute, Field::Price]))
     }
 
     fn friends(&mut self, about: Order) -> Vec<Order> {
@@ -141,9 +143,11 @@ impl Reader<'_> {
             self.plan = Plan::Runs;
             return Some(lsm.read(self.settings, Some(customer), &mut self.trace));
         }
-        if let Some(edges) = self.between(Role::ByCustomer, Field::Customer, customer, customer) {
-            self.plan = Plan::Only(Role::ByCustomer);
-            return Some(edges);
+        for index in [Role::ByCustomer, Role::ByCustomerAndTime] {
+            if let Some(edges) = self.between(index, Field::Customer, customer, customer) {
+                self.plan = Plan::Only(index);
+                return Some(edges);
+            }
         }
         let mut edges = self.only(Role::Edges, Some(Role::Edges.list(self.settings, &of)))?;
         edges.retain(|it| it[Field::Customer] == customer);

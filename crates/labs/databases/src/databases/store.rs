@@ -72,8 +72,12 @@ pub fn secondary_indexes(settings: &Settings) -> Vec<Role> {
         Indexes::CustomerAndTime => matches!(role, Role::ByCustomer | Role::ByTime),
         Indexes::ForTheMix => *weight > 0,
         Indexes::All => true,
+        Indexes::Customer => *role == Role::ByCustomer,
+        Indexes::CustomerThenTime => false,
     };
-    weights.into_iter().filter(is_built).map(|it| it.0).collect()
+    let composite =
+        (settings.indexes == Indexes::CustomerThenTime).then_some(Role::ByCustomerAndTime);
+    weights.into_iter().filter(is_built).map(|it| it.0).chain(composite).collect()
 }
 
 /// A store: files with a buffer pool for their writes, or an LSM tree.

@@ -153,6 +153,7 @@ impl Lab for Isolation {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: story::GUIDE,
         practice: story::PRACTICE,
         questions: super::questions::QUESTIONS,

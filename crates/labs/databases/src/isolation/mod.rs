@@ -29,6 +29,7 @@ mod user_program;
 mod advice;
 mod card;
 mod examples;
+mod fix;
 mod grids;
 mod play;
 mod published;

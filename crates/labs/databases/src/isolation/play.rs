@@ -1,12 +1,11 @@
-//! The three steps of *Play*: run statements, interleave them badly, and ask whether an update can be lost.
+//! The first steps of *Play*: run statements, and interleave them so that an update is lost.
 
 use super::model::{Action, Isolation, State};
 use super::program::NAMES;
-use super::rules::Level;
 use super::sql::{Sql, serial_order};
 use super::step::{Anomaly, Reply, Step};
 use kernel::{Machine, Model, Tone};
-use lab_kit::play::{Outcome, Play, Script, Switch, frame};
+use lab_kit::play::{Outcome, Play, Script, frame};
 
 const NEXT: &str = "Choose whose statement runs next.";
 
@@ -15,13 +14,6 @@ pub const PLAY: Play = Play {
     script: Some("serializable"),
     param: "level",
     buttons: &["run-a", "run-b"],
-    switch: Some(Switch {
-        param: "level",
-        values: [
-            (Level::ReadCommitted as i64, "Read committed"),
-            (Level::Serializable as i64, "Serializable"),
-        ],
-    }),
     outcome,
     refusal,
     fault,

@@ -216,6 +216,7 @@ pub(super) const PRACTICE: Practice = Practice {
         "Three databases compared",
     ],
     scenario: Scenario::new(super::user_program::WORKLOAD, &[Work::Count("commits")]),
+    unlisted: &["keep-both"],
     ..Practice::NONE
 };
 

@@ -29,6 +29,9 @@ lab_kit::presets! { LiveMigration::PARAMS;
          Choose the time to catch up.";
     "way-back", "Rollback", "plan=way-back&seed=1",
         "After the cutover the stream runs backwards, so the proxy can switch back.";
+    "write-to-both", "Move it with dual writes", "plan=by-hand&capture=dual-writes&change-rate=0&rows=4&seed=1",
+        "A shop’s table must move to a new database in seven steps. Step 1 is done: each client sends its writes to both \
+         databases. Change a row, and follow that change.";
 
     ["Mistakes"]
     "copy-first", "Backfill before capture", "mistake=copy-first&seed=6",
@@ -227,6 +230,7 @@ impl Lab for LiveMigration {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: story::GUIDE,
         practice: story::PRACTICE,
         questions: super::questions::QUESTIONS,

@@ -108,6 +108,12 @@ pub enum Fact {
         carried: Value,
         found: u32,
     },
+    /// A database refuses a client's second write, because it has found a newer version.
+    Outdated {
+        side: Side,
+        value: Value,
+        found: u32,
+    },
     Skipped {
         id: u32,
         value: Value,
@@ -207,9 +213,11 @@ impl Fact {
             | Fact::Outage => Tone::Lost,
             Fact::Held { .. } | Fact::Blocked { .. } | Fact::Restarted { .. } => Tone::Wait,
             Fact::Read { version, newest, .. } if version < newest => Tone::Wait,
-            Fact::CaughtUp(_) | Fact::Switched { .. } | Fact::Kept { .. } | Fact::Repaired => {
-                Tone::Ok
-            }
+            Fact::CaughtUp(_)
+            | Fact::Switched { .. }
+            | Fact::Kept { .. }
+            | Fact::Outdated { .. }
+            | Fact::Repaired => Tone::Ok,
             _ => Tone::Plain,
         }
     }
@@ -260,6 +268,9 @@ impl Fact {
             Fact::Stored { by, side, value, over } => stored(by, name(side), value, over),
             Fact::Kept { carried, found } => {
                 format!("the copier drops {carried}: the new database already has v{found}")
+            }
+            Fact::Outdated { side, value, found } => {
+                format!("the {} refuses {value}: it already has v{found}", name(side))
             }
             Fact::Skipped { id, value } => {
                 format!("change #{id} commits after a higher id was read, so {value} is skipped")

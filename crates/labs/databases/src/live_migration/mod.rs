@@ -22,6 +22,7 @@ mod stream;
 
 // The teaching.
 mod card;
+mod fix;
 mod formulas;
 mod play;
 mod questions;

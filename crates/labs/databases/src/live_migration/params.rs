@@ -1,6 +1,6 @@
 //! The parameters.
 
-use kernel::Range::{Linear, Log};
+use kernel::Range::{Linear, Log, Switch};
 
 kernel::choices! {
     /// What the run does.
@@ -91,6 +91,9 @@ kernel::params! {
         minor services: u8 = 3, Linear(2, 6), "Services";
         /// The chance that a database is up, under the plan “a database per service”.
         minor availability: u32 = 90, Linear(50, 100), "Availability of a database", "%";
+        /// Whether the other database refuses a client’s second write if its row has a newer version. Only dual writes
+        /// have such a write.
+        minor compare_versions: bool = 0, Switch, "Compare versions";
     }
 }
 

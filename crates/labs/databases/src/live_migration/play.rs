@@ -1,16 +1,15 @@
-//! The three steps of *Play*: change a row and take the next step, write at the worst moment, and ask whether the
-//! move can lose a write.
+//! The first steps of *Play*: change a row and take the next step, and then let two clients change one row at once.
 
-use super::messages::{Action, Carrier, Fact};
+use super::messages::{Action, Carrier, Event, Fact};
 use super::migration::{Difference, Migration, Progress};
 use super::names::{ROWS, Side, Step, Value, capital};
-use super::params::{Capture, LiveMigration, Mistake};
+use super::params::{Capture, LiveMigration};
 use super::state::State;
-use kernel::{Frame, Machine, Tone};
+use kernel::{Frame, Machine, Tone, UserAction};
 use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
-    preset: "step-by-step",
+    preset: "write-to-both",
     script: Some("seven-steps"),
     param: "capture",
     buttons: &["write-soup", "step-1|step-2|step-3|step-4|step-5|step-6|step-7"],
@@ -22,40 +21,27 @@ pub const PLAY: Play = Play {
     ..Play::NONE
 };
 
-/// Writes the first row while the copier carries it. Once the rows are copied, it does so during the cutover.
+/// Both clients write the first row. The later write finishes first, if the capture lets it.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
     }
     script.settle()?;
     let frame = script.frame::<LiveMigration>()?;
-    let progress = frame.state.migration().filter(|it| !it.is_returning)?.progress;
-    let is_open = |step: &Step| progress[*step as usize] == Progress::Waiting;
-    let step = [Step::Copy, Step::Switch].into_iter().find(is_open)?;
-    // Clients that have left the proxy do not meet the cutover.
-    if step == Step::Switch && !is_open(&Step::GoDirect) {
-        return None;
-    }
-    let skips_capture = frame.model.mistake == Mistake::CopyFirst && step == Step::Copy;
-    for earlier in Step::ALL.into_iter().filter(|it| *it < step && is_open(it) && !skips_capture) {
-        script.act(&Action::Begin(earlier).text())?;
-        script.settle()?;
+    // Both writes must go to one database, and the other one must still be there.
+    let state = frame.state.migration().filter(|state| {
+        let is_routed = state.routes.iter().all(|it| state.reach(*it) == Some(state.primary));
+        is_routed && !state.is_old_removed
+    })?;
+    let later = Event::Finish(state.arrived + 1);
+    if state.is(Step::Capture, Progress::Waiting) {
+        script.act(&Action::Begin(Step::Capture).text())?;
     }
     let write = Action::Write(0).text();
-    if step == Step::Switch {
-        // A change on its way makes the cutover last.
-        script.act(&write)?;
-    }
-    script.act(&Action::Begin(step).text())?;
     script.act(&write)?;
-    Some(
-        [
-            "Change ",
-            ROWS[0],
-            if step == Step::Copy { " during its copy" } else { " during the cutover" },
-        ]
-        .concat(),
-    )
+    script.act(&write)?;
+    _ = script.handle::<LiveMigration>(|event| *event == later, UserAction::Fire);
+    Some(format!("Let both clients change {} at once", ROWS[0]))
 }
 
 fn plain_fault(_: &LiveMigration, state: &State) -> Option<Action> {
@@ -91,6 +77,7 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
             fact,
             Fact::Stored { .. }
                 | Fact::Kept { .. }
+                | Fact::Outdated { .. }
                 | Fact::CaughtUp(_)
                 | Fact::Repointed { .. }
                 | Fact::Switched { .. }
@@ -110,10 +97,46 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         return Some(Outcome::new(Tone::Lost, &text));
     }
     Some(match *latest {
-        Fact::Wrote { side, value, .. } => of_write(&frame, state, side, value),
+        Fact::Wrote { side, value, .. } => of_two_writes(&frame, state, side, value)
+            .unwrap_or_else(|| of_write(&frame, state, side, value)),
         Fact::Began(step) => of_step(frame.model, state, step),
         _ => Outcome::new(said.tone, &(said.text + ".")),
     })
+}
+
+/// What became of a write that began before the row's previous write had reached the other database.
+fn of_two_writes(
+    frame: &Frame<'_, LiveMigration>,
+    state: &Migration,
+    side: Side,
+    value: Value,
+) -> Option<Outcome> {
+    let (here, there) = (side.name(frame.model.plan), side.other().name(frame.model.plan));
+    let (first, second) = (Value { version: value.version - 1, ..value }, value.version);
+    let is_write = |fact: &Fact, of| matches!(*fact, Fact::Wrote { value, .. } if value == of);
+    let mut after = facts(frame).take_while(|fact| !is_write(fact, value));
+    let arrival = after.find_map(|fact| match *fact {
+        Fact::Stored { by, value, over, .. } if value == first && by != Carrier::Copier => {
+            Some(match over {
+                Some(_) => "The older write arrived last, and overwrote the newer one",
+                None => "Both changes arrived in the order of their commits",
+            })
+        }
+        Fact::Outdated { value, .. } if value == first => {
+            Some("The older write arrived last, and was refused")
+        }
+        _ => None,
+    });
+    let before = facts(frame).skip_while(|fact| !is_write(fact, first)).nth(1);
+    let has_waited = matches!(before, Some(Fact::Blocked { row, .. }) if *row == value.row);
+    let how = has_waited.then_some("The second client waited for the row’s lock").or(arrival)?;
+    let version = state.table(side.other())[usize::from(value.row)]?;
+    let (tone, end) = match version == second {
+        true => (Tone::Ok, format!("Both databases have v{second}")),
+        false => (Tone::Lost, format!("The {there} keeps v{version}, and no error says so")),
+    };
+    let text = format!("The clients wrote {first} and v{second} to the {here}. {how}. {end}.");
+    Some(Outcome::new(tone, &text))
 }
 
 fn of_write(
@@ -215,7 +238,12 @@ fn of_step(lab: &LiveMigration, state: &Migration, step: Step) -> Outcome {
         }
         Step::Switch if state.primary == Side::Old => {
             let text = "The rollback is done: the proxy sends writes to the old database again.";
-            return Outcome::new(Tone::Ok, text);
+            return match state.observer.missing(state.table(Side::New)).next() {
+                Some(value) => {
+                    Outcome::new(Tone::Wait, &format!("{text} The new database lacks {value}."))
+                }
+                None => Outcome::new(Tone::Ok, text),
+            };
         }
         Step::Switch => "The cutover is done: the proxy sends writes to the new database.",
         Step::GoDirect => "Both clients write straight to the new database.",
@@ -255,25 +283,46 @@ mod tests {
     }
 
     #[test]
-    fn the_sentence_follows_a_write_through_each_race() {
-        const COPIED: &[&str] = &["step-2"];
-        const UNCAPTURED: &str = "step-by-step&mistake=copy-first";
-        for (scene, presses, is_broken, words) in [
-            ("step-by-step", &["write-soup"][..], false, "the change stream brought it"),
-            (UNCAPTURED, &["write-soup"], false, "No capture is running"),
-            (UNCAPTURED, &["step-1", "write-soup"], false, "the change stream brought it"),
-            ("step-by-step", &["step-6"], false, "A write is lost: soup v1"),
-            ("step-by-step", &[], true, "so the copier dropped its stale copy"),
-            ("step-by-step&mistake=copy-overwrites", &[], true, "but the copier overwrote it"),
-            (UNCAPTURED, &[], true, "keeps the stale copy"),
-            ("step-by-step", COPIED, true, "The proxy held your write"),
-        ] {
-            let mut run =
-                LAB.scripted(scene, &Vec::from_iter(presses.iter().map(|it| (*it, 60_000))));
-            if is_broken {
-                LAB.entry().fault(run.machine()).unwrap().take(&mut run).unwrap();
-                PLAY.finish(LAB.entry(), &mut run);
+    fn the_fault_crosses_dual_writes_in_each_phase_of_the_move() {
+        let steps = ["step-2", "step-3", "step-4", "step-5", "step-6", "step-7"];
+        for count in 0..=steps.len() {
+            let presses = [&steps[..count], &["break"]].concat();
+            for (scene, words) in [
+                ("write-to-both", "keeps v2, and no error says so."),
+                ("write-to-both&compare-versions=on", "was refused. Both databases have v3."),
+                ("write-to-both&capture=trigger", "the row’s lock. Both databases have v3."),
+                ("step-by-step", "of their commits. Both databases have v3."),
+            ] {
+                let text = lab_kit::presses::sentence::<LiveMigration>(scene, &presses);
+                assert!(text.ends_with(words), "{scene}, {presses:?}: {text}");
             }
+        }
+    }
+
+    #[test]
+    fn the_sentence_follows_a_write_through_each_race() {
+        const UNCAPTURED: &str = "step-by-step&mistake=copy-first";
+        const WRITE: (&str, u64) = ("write-soup", 60_000);
+        const DURING_COPY: &[(&str, u64)] = &[("step-2", 0), WRITE];
+        const DURING_CUTOVER: &[(&str, u64)] = &[
+            ("step-2", 60_000),
+            ("step-3", 60_000),
+            ("step-4", 60_000),
+            ("write-soup", 0),
+            ("step-5", 0),
+            WRITE,
+        ];
+        for (scene, presses, words) in [
+            ("step-by-step", &[WRITE][..], "the change stream brought it"),
+            (UNCAPTURED, &[WRITE], "No capture is running"),
+            (UNCAPTURED, &[("step-1", 60_000), WRITE], "the change stream brought it"),
+            ("step-by-step", &[("step-6", 60_000)], "A write is lost: soup v1"),
+            ("step-by-step", DURING_COPY, "so the copier dropped its stale copy"),
+            ("step-by-step&mistake=copy-overwrites", DURING_COPY, "but the copier overwrote it"),
+            (UNCAPTURED, DURING_COPY, "keeps the stale copy"),
+            ("step-by-step", DURING_CUTOVER, "The proxy held your write"),
+        ] {
+            let run = LAB.scripted(scene, presses);
             let text = outcome(run.machine()).unwrap().text;
             assert!(text.contains(words), "{text}");
         }

@@ -300,6 +300,6 @@ pub const GUIDE: Guide = Guide {
             without: LATE_COPY,
         },
     ],
-    paced: &["step-by-step"],
+    paced: &["step-by-step", "write-to-both"],
     ..lesson::GUIDE
 };

@@ -25,6 +25,10 @@ lab_kit::presets! { Settings::PARAMS;
         "Ann releases her locks before her commit, so Bob reads her uncommitted write.";
     "not-two-phase", "Not two-phase", "workload=report&transactions=2&release=after-use",
         "Ann releases x before she locks y. Bob changes both rows in between.";
+    "plain-locks", "Plain locks, by hand",
+        "workload=same-order&transactions=2&mistake=ignore-deadlocks&by-hand=on&seed=1",
+        "Ann and Bob each want to write the row x, and then the row y. A transaction waits for as long as its row is \
+         locked. Take their steps in any order.";
 
     ["Waiting and starting over"]
     "deadlock", "Deadlock", "workload=crossed&transactions=2",
@@ -94,6 +98,12 @@ const COVERAGE: Coverage = Coverage {
         .needs("managers=each-site"),
         Mistake::new("mistake=late-write", "none", "Validation and write are two separate steps.")
             .needs("control=optimistic"),
+        Mistake::new(
+            "mistake=pairs-only",
+            "none",
+            "The lock manager looks only for two transactions that wait for each other.",
+        )
+        .needs("workload=crossed&transactions=3"),
     ],
     ..Coverage::NONE
 };
@@ -191,6 +201,7 @@ impl Lab for Locks {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: story::GUIDE,
         practice: story::PRACTICE,
         questions: super::questions::QUESTIONS,

@@ -115,7 +115,10 @@ impl<M: Host> Engine<'_, '_, M> {
         if self.settings.deadlocks == Deadlocks::TimeOut {
             return self.abort(who, Cause::TimeOut);
         }
-        self.cx.after(LOOK, Event::Timer(who));
+        // The wait that makes a pair also finds it, so a second look would find nothing new.
+        if self.settings.mistake != Mistake::PairsOnly {
+            self.cx.after(LOOK, Event::Timer(who));
+        }
         self.detect(who);
     }
 
@@ -134,13 +137,18 @@ impl<M: Host> Engine<'_, '_, M> {
 
     /// A cycle in the graph of one site, or in that of all sites together.
     fn cycle_through(&self, who: Owner, site: Option<u32>) -> Option<Vec<Owner>> {
-        cycle(who, |waiter| {
+        let blockers = |waiter| {
             let item = match self.state.client(waiter).phase {
                 Phase::Waiting(item) if site.is_none_or(|site| item % SITES == site) => Some(item),
                 _ => None,
             };
             item.into_iter().flat_map(move |item| self.state.locks.blockers(waiter, item))
-        })
+        };
+        if self.settings.mistake == Mistake::PairsOnly {
+            let other = blockers(who).find(|other| blockers(*other).any(|it| it == who))?;
+            return Some(vec![who, other]);
+        }
+        cycle(who, blockers)
     }
 
     /// Takes back a request that was not granted.

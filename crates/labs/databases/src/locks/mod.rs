@@ -27,6 +27,7 @@ mod workload;
 mod card;
 #[cfg(any(test, feature = "view"))]
 mod curves;
+mod fix;
 mod metrics;
 mod play;
 mod questions;

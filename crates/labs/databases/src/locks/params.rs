@@ -73,6 +73,7 @@ kernel::choices! {
         LocalGraphs = "local-graphs",
         OwnCopyOnly = "own-copy-only",
         LateWrite = "late-write",
+        PairsOnly = "pairs-only",
     }
 }
 
@@ -115,7 +116,7 @@ kernel::params! {
         /// other mistakes.
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake",
             labels: &["none", "deadlocks are ignored", "only local graphs", "locks only its own replica",
-                "writes after a gap"];
+                "writes after a gap", "only cycles of two"];
         /// A transaction of a small workload takes a step only when you ask for it.
         hidden by_hand: bool = 0, Switch, "Steps by hand";
     }

@@ -1,16 +1,16 @@
-//! The three steps of *Play*: step two transactions, cross their orders, and ask whether they can deadlock.
+//! The first steps of *Play*: step two transactions, and cross their orders so that they deadlock.
 
 use super::by_hand::{can_cross, open_deadlock};
 use super::fact::{Cause, Fact, What};
 use super::model::{Action, Locks};
-use super::params::{Control, Deadlocks, Settings, Workload};
+use super::params::{Deadlocks, Settings, Workload};
 use super::state::{Phase, State, deadlock};
 use crate::lock_table::Mode;
 use kernel::{Machine, Model, Tone};
-use lab_kit::play::{Outcome, Play, Script, Switch, frame};
+use lab_kit::play::{Outcome, Play, Script, frame};
 
 pub const PLAY: Play = Play {
-    preset: "by-hand",
+    preset: "plain-locks",
     script: Some("readers"),
     param: "control",
     by_hand_params: &[
@@ -23,13 +23,6 @@ pub const PLAY: Play = Play {
         "mistake",
     ],
     buttons: &["step-a", "step-b"],
-    switch: Some(Switch {
-        param: "control",
-        values: [
-            (Control::Locks as i64, "Locks (2PL)"),
-            (Control::Optimistic as i64, "Optimistic (OCC)"),
-        ],
-    }),
     outcome,
     refusal,
     fault,
@@ -138,7 +131,7 @@ fn result(settings: &Settings, state: &State, facts: &[&Fact]) -> Option<(Tone, 
     if let Some(stuck) = stuck.filter(|_| open_deadlock(state).is_some()) {
         return Some((
             Tone::Lost,
-            stuck + " No lock manager ends it, so they wait until you abort one.",
+            stuck + " Each keeps the lock that it has, so they wait for ever.",
         ));
     }
     let last = facts.iter().find(|it| matches!(it.what, What::RoundEnded))?;
@@ -224,14 +217,24 @@ mod tests {
             ("by-hand", "finds the cycle, and aborts Bob"),
             ("by-hand&control=optimistic", "Bob fails validation"),
             ("by-hand&deadlocks=lock-order", "has prevented a deadlock"),
-            ("by-hand&mistake=ignore-deadlocks", "until you abort one"),
-            ("by-hand&mistake=local-graphs&managers=primary-copy", "until you abort one"),
+            ("plain-locks", "wait for ever"),
+            ("by-hand&mistake=pairs-only", "aborts Bob"),
+            ("by-hand&mistake=local-graphs&managers=primary-copy", "wait for ever"),
         ] {
             for presses in [&["break"][..], &["step-a", "break"], &["step-b", "break"]] {
                 let text = after(scene, presses);
                 assert!(text.contains(words), "{scene}: {text}");
             }
         }
+    }
+
+    #[test]
+    fn a_search_for_pairs_misses_a_cycle_of_three() {
+        let text = after("by-hand&mistake=pairs-only&transactions=3", &["break"]);
+        assert!(
+            text.starts_with("Deadlock: 3 transactions") && text.ends_with("for ever."),
+            "{text}"
+        );
     }
 
     #[test]

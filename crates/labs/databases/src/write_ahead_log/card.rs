@@ -23,6 +23,9 @@ lab_kit::presets! { Settings::PARAMS;
         "Ann and Bob have 100 each. Transfer an amount from Ann to Bob, and watch what reaches the disk.";
     "no-log", "Without a log", "log=off&seed=1",
         "The power fails between the two pages of the second transfer.", &[(14, 25_500, "cut-lose")];
+    "in-place", "Pages written in place", "log=off&checkpoint-every=1000&by-hand=on&seed=1",
+        "Ann and Bob have 100 each. This database writes each changed page straight to the disk, and syncs it. \
+         Transfer an amount from Ann to Bob.";
 
     ["ACID"]
     "atomicity", "Atomicity: undo", "seed=1",
@@ -217,6 +220,7 @@ impl Lab for WriteAheadLog {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: story::GUIDE,
         practice: story::PRACTICE,
         questions: super::questions::QUESTIONS,

@@ -24,6 +24,7 @@ mod state;
 
 // The teaching.
 mod card;
+mod fix;
 mod metrics;
 mod play;
 mod questions;

@@ -1,4 +1,4 @@
-//! The three steps of *Play*: transfer an amount, pull the plug, and ask whether a power cut can lose a commit.
+//! The first steps of *Play*: transfer an amount, and pull the plug in the middle of a transfer.
 
 use super::action::Action;
 use super::by_hand::{AMOUNT_MAX, Payment, is_sound};
@@ -11,19 +11,19 @@ use super::params::{Drive, Fsync};
 use super::state::Phase;
 use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::counted;
-use lab_kit::play::{Field, Outcome, Play, Script, Switch, Typed, facts, frame};
+use lab_kit::play::{Field, Outcome, Play, Script, Typed, facts, frame};
 
 const EXAMPLE: Payment = Payment { from: 0, amount: 10 };
 
 pub const PLAY: Play = Play {
-    preset: "by-hand",
+    preset: "in-place",
     script: Some("with-log"),
-    param: "fsync",
+    param: "disk",
     by_hand_params: &[
+        "disk",
         "fsync",
         "log",
         "checkpoint-every",
-        "disk",
         "mistake",
         "torn-pages",
         "page-images",
@@ -34,7 +34,6 @@ pub const PLAY: Play = Play {
         typed: Typed::Number,
         buttons: &[("Transfer", |it| pay(0, it)), ("Transfer back", |it| pay(1, it))],
     }],
-    switch: Some(Switch { param: "log", values: [(1, "With a log"), (0, "Without a log")] }),
     outcome,
     refusal,
     fault,
@@ -47,37 +46,26 @@ fn pay(from: u8, amount: &str) -> Result<String, String> {
     payment.map(Payment::text).ok_or(format!("Type a whole amount from 1 to {AMOUNT_MAX}."))
 }
 
-/// The power fails while the stored pages lack a confirmed transfer. Without a log, it fails between the two pages.
+/// The power fails when a transfer has changed both pages in memory, and is not confirmed yet.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject::<WriteAheadLog>(|_, _| Some(Action::Cut(Fate::Chance)));
     }
     script.settle()?;
     let frame = script.frame::<WriteAheadLog>().filter(|it| is_sound(it.state))?;
-    let (settings, memory) = (&frame.model.settings, &frame.state.memory);
-    let cut = Action::Cut(Fate::Lose).words().0;
-    if settings.fsync != Fsync::Later && memory.is_dirty == [true; 2] {
-        script.act(&cut)?;
-        return Some("Pull the plug".to_owned());
-    }
+    let memory = &frame.state.memory;
     let covers = |it: &Payment| memory.pages[usize::from(it.from)].balance >= it.amount;
     let latest =
         frame.state.history.0.transfer.map(|it| Payment { from: it.from, amount: it.amount });
     let typed = script.typed().and_then(|amount| Payment::of(0, amount.trim()));
     let examples = [EXAMPLE, Payment { from: 1, ..EXAMPLE }];
     let payment = typed.into_iter().chain(latest).chain(examples).find(covers)?;
-    let (has_log, Payment { from, amount }) = (settings.log, payment);
     script.act(&payment.text())?;
-    script.until::<WriteAheadLog>(|frame| {
-        let memory = &frame.state.memory;
-        memory.unconfirmed == 0 || !has_log && memory.is_dirty[usize::from(1 - from)]
-    })?;
-    script.act(&cut)?;
-    let back = if from == 0 { "" } else { " back" };
-    Some(match has_log {
-        true => format!("Transfer {amount}{back}, then pull the plug"),
-        false => format!("Pull the plug during a transfer{back} of {amount}"),
-    })
+    script
+        .until::<WriteAheadLog>(|frame| matches!(facts(frame).next(), Some(Fact::Credited(_))))?;
+    script.act(&Action::Cut(Fate::Lose).words().0)?;
+    let back = if payment.from == 0 { "" } else { " back" };
+    Some(format!("Pull the plug during a transfer{back} of {}", payment.amount))
 }
 
 /// A transfer is always taken. The other actions need an open database, and a reason to act.
@@ -86,7 +74,7 @@ fn refusal(machine: &dyn Machine, action: &str) -> Option<String> {
     let why = match action {
         _ if !is_sound(frame.state) => "The accounts are damaged. Press “Start again”.",
         "checkpoint" | "write-ann" | "write-bob" if !frame.model.settings.log => {
-            "Without a log, the database writes each changed page at once."
+            "This database writes each changed page at once."
         }
         "write-ann" | "write-bob" => "The page has no change to write. Transfer an amount first.",
         _ => return None,
@@ -158,7 +146,7 @@ fn confirmed(
     let (tone, how) = match () {
         () if ann.min(bob) < 0 => (Tone::Lost, ", though it overdraws the account"),
         () if !settings.log => {
-            (Tone::Ok, ". Without a log, the database wrote one page after the other")
+            (Tone::Ok, ". The database wrote and synced one page after the other")
         }
         () if log.stored < log.end() => {
             (Tone::Wait, ", but the disk lied: it has not stored the records")
@@ -181,7 +169,7 @@ fn recovered(frame: &Frame<'_, WriteAheadLog>, audit: Audit) -> (Tone, String) {
     let is_opened = |fact: &&Fact| matches!(fact, Fact::Opened(_));
     let (mut transfer, mut is_confirmed, mut is_redone) =
         (frame.state.history.0.transfer, false, false);
-    let mut trigger = "";
+    let (mut trigger, mut is_undone) = ("", false);
     // A long recovery is all that the frame still has.
     for fact in facts(frame).skip_while(|it| !is_opened(it)).skip(1) {
         match *fact {
@@ -193,6 +181,7 @@ fn recovered(frame: &Frame<'_, WriteAheadLog>, audit: Audit) -> (Tone, String) {
             }
             Fact::Confirmed { .. } => is_confirmed = true,
             Fact::Replayed { how: Replay::Redone | Replay::Repaired, .. } => is_redone = true,
+            Fact::Replayed { how: Replay::Undone, .. } => is_undone = true,
             Fact::Debited(_) => break,
             Fact::Opened(_) => {
                 transfer = None;
@@ -212,7 +201,7 @@ fn recovered(frame: &Frame<'_, WriteAheadLog>, audit: Audit) -> (Tone, String) {
     let text = match survives {
         _ if audit.is_duplicated => "Recovery applied a change twice".to_owned(),
         Some(false) if audit.is_half_done && !settings.log && ann + bob < TOTAL => format!(
-            "The crash came between the two pages of {yours}. There is no log to repair that, so {} vanished",
+            "The crash came between the two pages of {yours}. The disk has only the first one, so {} vanished",
             TOTAL - ann - bob
         ),
         _ if audit.is_half_done => "Since the crash, a transfer is half done".to_owned(),
@@ -231,7 +220,12 @@ fn recovered(frame: &Frame<'_, WriteAheadLog>, audit: Audit) -> (Tone, String) {
         ),
         None => "The crash lost nothing, because no new transfer had begun".to_owned(),
         Some(false) => {
-            format!("The crash came before the disk had all of {yours}, so none of it counts")
+            let rest = match (is_undone, is_redone) {
+                (true, _) => ". Recovery undid the part that the disk had",
+                (false, true) => ". Recovery redid the earlier transfers from the log",
+                (false, false) => "",
+            };
+            format!("The crash came before the disk had all of {yours}, so none of it counts{rest}")
         }
         Some(true) if is_redone => {
             format!(
@@ -262,21 +256,26 @@ mod tests {
              The new pages, Ann 63 and Bob 137, are only in memory."
         );
         assert_eq!(
-            after("by-hand", &["ann-pays:37", "bob-pays:7", "break"]),
+            after("by-hand", &["ann-pays:37", "bob-pays:7", "cut-lose"]),
             "The crash erased the memory, but your transfer of 7 survived: recovery redid it from the log. \
              Ann has 70, and Bob 130."
         );
     }
 
     #[test]
-    fn the_sentence_names_the_harm_of_each_weaker_setting() {
-        for (scene, harm) in [
-            ("by-hand&log=off", "so 10 vanished. Ann has 90, and Bob 100."),
-            ("by-hand&fsync=later", "lost it, because it came before fsync. Ann has 100"),
-            ("by-hand&disk=lies", "lost it, because the disk had lied"),
-        ] {
-            assert!(after(scene, &["break"]).contains(harm), "{scene}");
-        }
+    fn the_fault_cuts_a_transfer_in_half_unless_there_is_a_log() {
+        assert!(after("in-place", &["break"]).ends_with("10 vanished. Ann has 90, and Bob 100."));
+        assert_eq!(
+            after("by-hand", &["ann-pays:37", "break"]),
+            "The crash came before the disk had all of your transfer of 37, so none of it counts. \
+             Recovery redid the earlier transfers from the log. Ann has 63, and Bob 137."
+        );
+    }
+
+    #[test]
+    fn the_sentence_blames_a_disk_that_lies() {
+        let text = after("by-hand&disk=lies", &["ann-pays:10", "cut-lose"]);
+        assert!(text.contains("lost it, because the disk had lied"), "{text}");
     }
 
     #[test]
@@ -288,7 +287,7 @@ mod tests {
             assert!(text.contains(&format!("transfer of {} ", shown.amount)), "{text}");
             outcome(run.machine()).unwrap().mark.unwrap()
         };
-        let presses = ["ann-pays:37", "bob-pays:7", "ann-pays:500", "break"];
+        let presses = ["ann-pays:37", "bob-pays:7", "ann-pays:500", "cut-lose"];
         assert_eq!([after(&presses[..3]), after(&presses)], ["Refused:", "Transfer 2:"]);
     }
 
@@ -298,15 +297,15 @@ mod tests {
         let (run, _) = pressed(entry, "by-hand", &["ann-pays:100", "break"]);
         assert_eq!(
             entry.fault(run.machine()).unwrap().label,
-            "Transfer 10 back, then pull the plug"
+            "Pull the plug during a transfer back of 10"
         );
         let typed = entry.fault_with(entry.run("by-hand").unwrap().machine(), Some("42"));
-        assert_eq!(typed.unwrap().label, "Transfer 42, then pull the plug");
+        assert_eq!(typed.unwrap().label, "Pull the plug during a transfer of 42");
     }
 
     #[test]
     fn a_long_recovery_still_names_the_latest_transfer() {
-        let presses = [["ann-pays:3", "bob-pays:3"].repeat(50), vec!["break"]].concat();
+        let presses = [["ann-pays:3", "bob-pays:3"].repeat(50), vec!["cut-lose"]].concat();
         assert!(after("by-hand", &presses).contains("your transfer of 3 survived"));
     }
 

@@ -244,6 +244,7 @@ pub const GUIDE: Guide = Guide {
     ],
     paced: &[
         "by-hand",
+        "in-place",
         "with-log",
         "no-log",
         "atomicity",

@@ -95,7 +95,7 @@ fn the_law_breaks_exactly_when_an_answer_differs_from_the_oracle() {
         let settings = Settings {
             orders: 16 + pick(0, 150),
             per_customer: 2 + pick(1, 5).pow(3),
-            indexes: Indexes::ALL[usize::from(pick(2, 4))],
+            indexes: Indexes::ALL[usize::from(pick(2, 6))],
             compaction: Compaction::ALL[usize::from(pick(3, 2))],
             memory: 1 + pick(4, 3),
             ratio: 2 + pick(5, 3),

@@ -63,7 +63,7 @@ impl CloseUp {
             Some(Role::Column(_)) => "value",
             Some(Role::Edges) => "edge",
             Some(Role::Points) => "point",
-            Some(Role::Words | Role::ByCustomer | Role::ByTime) => "id",
+            Some(Role::Words | Role::ByCustomer | Role::ByTime | Role::ByCustomerAndTime) => "id",
             Some(Role::Tastes) => "vector",
             Some(Role::Numbered) | None => "order",
         };
@@ -96,7 +96,7 @@ impl CloseUp {
                 ("in the order of the ids", self.flowing(field, is_needed))
             }
             Some(Role::Words) => ("the orders with one word", self.flowing(Field::Id, is_needed)),
-            Some(Role::ByCustomer) => {
+            Some(Role::ByCustomer | Role::ByCustomerAndTime) => {
                 ("customer → order ids", self.grouped(Field::Id, " →", is_needed))
             }
             Some(Role::Edges) => {

@@ -284,6 +284,7 @@ pub fn name(role: Role) -> &'static str {
         Role::Sorted(_) => "documents",
         Role::ByCustomer => "customer index",
         Role::ByTime => "time index",
+        Role::ByCustomerAndTime => "(customer, time) index",
         Role::Buckets => "hash table",
         Role::Numbered => "orders",
         Role::Edges => "customers and their edges",

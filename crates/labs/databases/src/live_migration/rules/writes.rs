@@ -103,7 +103,13 @@ impl Handler<'_, '_> {
             Stage::Open { side, id } => self.commit(write, side, Some(id)),
             Stage::Second { first, version } => {
                 let value = Value { row: write.row, version };
-                self.store(Carrier::Client(write.client), first.other(), value);
+                let side = first.other();
+                match self.state.table(side)[usize::from(write.row)] {
+                    Some(found) if self.lab.compare_versions && found > version => {
+                        self.cx.tell(Fact::Outdated { side, value, found });
+                    }
+                    _ => self.store(Carrier::Client(write.client), side, value),
+                }
                 self.acknowledge(write, value);
             }
             Stage::Arrived | Stage::Held | Stage::Blocked => {}
