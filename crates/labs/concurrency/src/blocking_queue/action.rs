@@ -10,7 +10,7 @@ use super::state::{Activity, State, Task};
 use super::words::thread_name;
 
 /// A user action. The text forms are `close`, `pill`, `put`, `get`, `kill-holder`,
-/// `wake:3`, `interrupt:3` and `kill:3`.
+/// `wake:3`, `interrupt:3`, `kill:3` and `burst`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Action {
     /// Closes the first queue.
@@ -29,6 +29,8 @@ pub enum Action {
     Interrupt(Thread),
     /// Kills a thread.
     Kill(Thread),
+    /// Sends a burst of puts, and far fewer gets.
+    Burst,
 }
 
 impl Action {
@@ -36,7 +38,7 @@ impl Action {
         match self {
             Action::Close => CLOSINGS,
             Action::Pill => PILLS,
-            Action::Put | Action::Get | Action::Interrupt(_) => HANDS,
+            Action::Put | Action::Get | Action::Interrupt(_) | Action::Burst => HANDS,
             Action::Wake(_) => SPURIOUS,
             Action::KillHolder | Action::Kill(_) => KILLS,
         }
@@ -55,6 +57,7 @@ impl fmt::Display for Action {
             Action::Wake(thread) => write!(f, "wake:{thread}"),
             Action::Interrupt(thread) => write!(f, "interrupt:{thread}"),
             Action::Kill(thread) => write!(f, "kill:{thread}"),
+            Action::Burst => f.write_str("burst"),
         }
     }
 }
@@ -70,6 +73,7 @@ pub(super) fn name(model: &BlockingQueue, action: Action) -> String {
         Action::Wake(thread) => format!("wake {} for no reason", thread_name(model, thread)),
         Action::Interrupt(thread) => format!("interrupt {}", thread_name(model, thread)),
         Action::Kill(thread) => format!("kill {}", thread_name(model, thread)),
+        Action::Burst => "send a burst to a slow consumer".into(),
     }
 }
 
@@ -100,11 +104,14 @@ impl BlockingQueue {
     }
 
     pub(super) fn act(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
+        if let Some(burst) = state.burst.get_mut() {
+            burst.note_action();
+        }
         match action {
-            Action::Close => self.start_user_task(state, Task::Close, 0, cx),
-            Action::Pill => self.start_user_task(state, Task::Pill, 0, cx),
-            Action::Put => self.start_user_task(state, Task::Put, 0, cx),
-            Action::Get => self.start_user_task(state, Task::Get, self.last_stage(), cx),
+            Action::Close => _ = self.start_user_task(state, Task::Close, 0, cx),
+            Action::Pill => _ = self.start_user_task(state, Task::Pill, 0, cx),
+            Action::Put => _ = self.start_user_task(state, Task::Put, 0, cx),
+            Action::Get => _ = self.start_user_task(state, Task::Get, self.last_stage(), cx),
             Action::KillHolder => {
                 let holders = state.buffers.iter().filter_map(|buffer| buffer.holder);
                 let living = |thread: &Thread| state.thread(*thread).doing != Activity::Killed;
@@ -116,6 +123,7 @@ impl BlockingQueue {
             Action::Wake(thread) => self.wake(state, thread, WakeReason::Spurious, cx),
             Action::Interrupt(thread) => self.wake(state, thread, WakeReason::Interrupted, cx),
             Action::Kill(thread) => self.kill(state, thread, cx),
+            Action::Burst => self.begin_burst(state),
         }
     }
 
@@ -130,9 +138,18 @@ impl BlockingQueue {
         state.all(Activity::Gone).find(|thread| self.role(*thread) == role)
     }
 
-    /// Starts the user's task on an idle thread, which requests the lock like any other thread.
-    fn start_user_task(&self, state: &mut State, task: Task, at: u8, cx: &mut Cx<'_, Self>) {
-        let Some(thread) = self.idle_thread(state, task) else { return };
+    /// Starts the user's task on an idle thread, which requests the lock like any other thread. Returns that thread.
+    pub(super) fn start_user_task(
+        &self,
+        state: &mut State,
+        task: Task,
+        at: u8,
+        cx: &mut Cx<'_, Self>,
+    ) -> Option<Thread> {
+        let thread = self.idle_thread(state, task)?;
+        if let Some(burst) = state.burst.get_mut() {
+            burst.set_sender(thread, false);
+        }
         let worker = state.thread_mut(thread);
         worker.task = task;
         worker.at = at;
@@ -141,6 +158,7 @@ impl BlockingQueue {
         } else {
             self.request_lock(state, thread, cx);
         }
+        Some(thread)
     }
 
     /// A thread ends at once, wherever it is. A lock that it holds is never released.

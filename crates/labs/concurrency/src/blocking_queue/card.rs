@@ -31,6 +31,7 @@ impl Lab for BlockingQueue {
         presets: presets::PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: super::story::GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,
@@ -83,6 +84,9 @@ impl Lab for BlockingQueue {
         let is_bounded = self.when_full != WhenFull::Unbounded;
         match law {
             properties::MEMORY_LASTS => !is_bounded,
+            properties::NOTHING_DROPPED => {
+                matches!(self.when_full, WhenFull::DropNewest | WhenFull::DropOldest)
+            }
             properties::WITHIN_CAPACITY | properties::IS_FULL | properties::PRODUCER_WAITS => {
                 is_bounded
             }

@@ -22,11 +22,12 @@
 //! held, a thread that wants it has no step, because an attempt would change nothing.
 //!
 //! Read the algorithm first: `params.rs`, `setup.rs`, `state.rs`, `ring.rs`, `locks.rs`, `program.rs`, `lifecycle.rs`,
-//! `model.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `play.rs`, `story.rs`,
-//! `questions.rs`, `lesson.md`, `view/` and `real/`.
+//! `model.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `play.rs`, `fix.rs`,
+//! `story.rs`, `questions.rs`, `lesson.md`, `view/` and `real/`.
 
 // The algorithm.
 mod action;
+mod burst;
 mod lifecycle;
 mod locks;
 mod model;
@@ -41,6 +42,7 @@ mod state;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod formulas;
 mod grids;
 mod metrics;

@@ -137,6 +137,9 @@ impl BlockingQueue {
     /// Emits a fact, and adds it to the record.
     pub(super) fn tell(&self, state: &mut State, mut what: What, cx: &mut Cx<'_, Self>) {
         let levels = self.levels(state);
+        if let Some(burst) = state.burst.get_mut() {
+            burst.note(self, &what);
+        }
         let record = &mut state.record.0;
         cx.record(|at| {
             let record = std::rc::Rc::make_mut(record);
@@ -241,14 +244,20 @@ impl Model for BlockingQueue {
             Event::Ready(thread) => self.ready(state, thread, cx),
             Event::TimeOut(thread) => self.wake(state, thread, WakeReason::TimedOut, cx),
         }
+        self.continue_burst(state, cx);
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
         self.act(state, action, cx);
+        self.continue_burst(state, cx);
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
         self.menu(state, out);
+    }
+
+    fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
+        out.extend(self.can_burst(state).then_some(Action::Burst));
     }
 
     fn price(&self, action: &Action) -> Option<Budget> {

@@ -1,14 +1,15 @@
-//! The three steps of *Play*: put and get, kill the thread that holds the lock, and ask whether threads can deadlock.
+//! The first two steps of *Play*: put and get, and then send a burst to a slow consumer. `fix.rs` has the other two.
 
 use super::action::Action;
+use super::burst::{Burst, PUTS_PER_GET};
 use super::model::{Fact, Loss, WakeReason, What};
 use super::ring::Taken;
-use super::setup::{BlockingQueue, Role, Thread};
+use super::setup::{BlockingQueue, Role, Thread, WhenFull};
 use super::state::{Activity, State, Task};
 use super::words::{self, item_name, thread_name};
 use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::counted;
-use lab_kit::play::{Outcome, Play, Script, facts, frame};
+use lab_kit::play::{Naive, Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
     preset: "by-hand",
@@ -17,27 +18,24 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
+    naive: Some(Naive {
+        change: "when-full=unbounded&memory=10",
+        note: "On a queue that grows as needed, in a process with memory for 10 items.",
+    }),
     tested: super::story::TESTED,
     ..Play::NONE
 };
 
 const START_AGAIN: &str = "Press “Start again”.";
 
-/// One request takes the lock and dies while it holds it. The next request blocks on that lock.
+/// The producer puts faster than the consumer gets.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
     }
     script.settle()?;
-    if dead_holder(script.frame::<BlockingQueue>()?.state).is_some() {
-        return None;
-    }
-    script.act("kill-holder")?;
-    script.act("put").or_else(|| script.act("get"))?;
-    script.until::<BlockingQueue>(|frame| dead_holder(frame.state).is_some())?;
-    // The other thread may be blocked already.
-    let _ = script.act("get");
-    Some("Kill the thread that holds the lock".to_owned())
+    script.act("burst")?;
+    Some("Send a burst to a slow consumer".to_owned())
 }
 
 fn plain_fault(lab: &BlockingQueue, state: &State) -> Option<Action> {
@@ -56,6 +54,9 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let (model, state) = (frame.model, frame.state);
     if let Some(dead) = dead_holder(state) {
         return Some(stuck(&frame, dead));
+    }
+    if let Some(burst) = state.burst.get().filter(|burst| !burst.is_past) {
+        return Some(of_burst(&frame, burst));
     }
     let is_busy = |thread: &Thread| {
         !matches!(state.thread(*thread).doing, Activity::Gone | Activity::Sleep | Activity::Killed)
@@ -84,6 +85,51 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         }
     }
     None
+}
+
+/// What has become of the puts and gets that the fault has sent.
+fn of_burst(frame: &Frame<'_, BlockingQueue>, burst: &Burst) -> Outcome {
+    let model = frame.model;
+    if !frame.event_queue.is_empty() {
+        return Outcome::pending(&format!(
+            "The fault sends a burst of puts, and only one get per consumer for every {PUTS_PER_GET} puts."
+        ));
+    }
+    let (held, memory) = (items(frame), model.memory);
+    let (tone, end) = if frame.state.is_dead {
+        (
+            Tone::Lost,
+            format!(
+                "The queue grew to {held}, which used up the memory. The process died, and those items are lost."
+            ),
+        )
+    } else if burst.dropped > 0 {
+        let dropped = counted(burst.dropped, "item");
+        (Tone::Lost, format!("The full queue dropped {dropped}, and the producer got no error."))
+    } else if burst.failed > 0 {
+        (
+            Tone::Wait,
+            format!("The producer got an error for {}.", counted(burst.failed, "other item")),
+        )
+    } else if burst.has_waited {
+        (Tone::Wait, format!("The producer had to wait at the full queue, which holds {held}."))
+    } else if model.when_full == WhenFull::Unbounded {
+        (Tone::Wait, format!("The queue now holds {held}, and the memory has room for {memory}."))
+    } else {
+        (Tone::Wait, format!("The queue now holds {held}."))
+    };
+    let consumers = if model.consumers == 1 { "consumer" } else { "consumers" };
+    let (items, got) = (counted(burst.put, "item"), burst.got);
+    let put = match burst.before {
+        0 => format!("put {items}"),
+        before => format!("added {items} to the {before} in the queue"),
+    };
+    Outcome::new(
+        tone,
+        &format!(
+            "The fault sent a burst: the producer {put}, and the slow {consumers} got {got}. {end}"
+        ),
+    )
 }
 
 /// The outcome that a fact means, given the facts before it.
@@ -226,7 +272,7 @@ fn stuck(frame: &Frame<'_, BlockingQueue>, dead: Thread) -> Outcome {
         {
             format!("A get now waits for ever, though the queue holds {}.", items(frame))
         }
-        Some(thread) => format!("{} waits for ever.", request(frame, thread)),
+        Some(thread) => format!("Now {} waits for ever.", thread_name(frame.model, thread)),
         None => "Every further put or get will wait for ever.".to_owned(),
     };
     let name = thread_name(frame.model, dead);
@@ -250,12 +296,14 @@ fn item_of(frame: &Frame<'_, BlockingQueue>, thread: Thread) -> Option<String> {
     frame.state.thread(thread).hands.0.map(|item| item_name(frame.model, &item))
 }
 
-/// What a thread does for the user: “Your put of a4”.
+/// What a thread does, and who has sent it: “Your put of a4”.
 fn request(frame: &Frame<'_, BlockingQueue>, thread: Thread) -> String {
+    let is_of_burst = frame.state.burst.get().is_some_and(|burst| burst.has_sent(thread));
+    let whose = if is_of_burst { "The burst’s" } else { "Your" };
     match (frame.state.thread(thread).task, item_of(frame, thread)) {
-        (Task::Put, Some(item)) => format!("Your put of {item}"),
-        (Task::Put | Task::Pill, _) => "Your put".to_owned(),
-        (Task::Get, _) => "Your get".to_owned(),
+        (Task::Put, Some(item)) => format!("{whose} put of {item}"),
+        (Task::Put | Task::Pill, _) => format!("{whose} put"),
+        (Task::Get, _) => format!("{whose} get"),
         (Task::Close, _) => "Your close".to_owned(),
     }
 }
@@ -311,12 +359,28 @@ mod tests {
             (&["put"; 4][..], "put", "Get an item to free a slot."),
             (&["get"], "get", "Put an item."),
             (&["get", "kill:1"], "get", "No consumer is alive. Press “Start again”."),
-            (&["break"], "put", "holds the lock for ever. Press “Start again”."),
+            (&["kill-holder", "put"], "put", "holds the lock for ever. Press “Start again”."),
         ] {
             let (run, _) = pressed(entry, "by-hand", presses);
             let why = (entry.play.refusal)(run.machine(), action).unwrap();
             assert!(why.ends_with(advice), "{why}");
         }
+    }
+
+    #[test]
+    fn a_burst_uses_up_the_memory_after_any_requests() {
+        for before in [&[][..], &["get"], &["put"], &["put"; 9]] {
+            let presses = [before, &["break"]].concat();
+            let text = sentence::<BlockingQueue>("by-hand&when-full=unbounded&memory=10", &presses);
+            assert!(text.contains("grew to 10 items, which used up the memory"), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_request_of_the_fault_is_not_called_the_users() {
+        says("by-hand", &["break"], "The fault sent a burst: the producer put 6 items");
+        says("by-hand", &["break", "wake:0"], "The burst’s put of a7 woke, but blocks again");
+        says("by-hand", &["break", "get", "put"], "Your put of a8 blocks");
     }
 
     #[test]

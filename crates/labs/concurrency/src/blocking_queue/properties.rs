@@ -2,7 +2,7 @@
 
 use kernel::{Bag, Holds, Law};
 
-use super::model::{Event, Fact, What};
+use super::model::{Event, Fact, Loss, What};
 use super::ring::{Item, Taken};
 use super::setup::{BlockingQueue, Thread, WhenFull};
 use super::state::{Activity, Buffer, State, Task};
@@ -13,6 +13,7 @@ pub const NO_DEADLOCK: &str = "No deadlock occurs";
 pub(super) const WITHIN_CAPACITY: &str = "No buffer holds more items than its capacity";
 pub(super) const NOTHING_TWICE: &str = "No item is taken twice";
 pub(super) const MEMORY_LASTS: &str = "Memory never runs out";
+pub(super) const NOTHING_DROPPED: &str = "No item is dropped without an error";
 pub(super) const IS_FULL: &str = "A buffer is full";
 pub(super) const PRODUCER_WAITS: &str = "A producer waits";
 
@@ -31,6 +32,7 @@ pub(super) const LAWS: &[Law<BlockingQueue>] = &[
     Law::sometimes(PRODUCER_WAITS, |_, state, _| a_thread_waits(state, true)),
     Law::sometimes("A consumer waits", |_, state, _| a_thread_waits(state, false)),
     Law::sometimes("A thread holds the lock", a_lock_is_held),
+    Law::always_told(NOTHING_DROPPED, nothing_dropped),
 ];
 
 type Scheduled<'a> = Bag<'a, Event>;
@@ -109,6 +111,17 @@ fn nothing_lost(model: &BlockingQueue, state: &State, _: &Scheduled<'_>) -> Hold
             Err(format!("{name} was put but never taken: it was overwritten").into())
         }
     }
+}
+
+/// A put that is rejected or gives up returns an error, so its producer still has the item.
+fn nothing_dropped(model: &BlockingQueue, _: &State, facts: &[Fact]) -> Holds {
+    facts.iter().try_for_each(|fact| match &fact.what {
+        What::Lost(_, item, Loss::Newest | Loss::Oldest) => {
+            let name = item_name(model, item);
+            Err(format!("the full queue dropped {name}, and its producer got no error").into())
+        }
+        _ => Ok(()),
+    })
 }
 
 fn memory_lasts(model: &BlockingQueue, state: &State, _: &Scheduled<'_>) -> Holds {

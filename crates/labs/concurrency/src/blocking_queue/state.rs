@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use kernel::Aside;
+use lab_kit::play::ByHand;
 
+use super::burst::Burst;
 use super::record::Record;
 use super::ring::{Item, Ring};
 use super::setup::{BlockingQueue, Pace, Role, Thread};
@@ -26,6 +28,8 @@ pub struct State {
     pub is_dead: bool,
     /// The next thread that takes a lock dies while it holds it.
     pub is_doomed: bool,
+    /// The latest burst of a run by hand.
+    pub burst: ByHand<Burst>,
     /// The totals of the run, for figures and pictures.
     pub record: Aside<Rc<Record>>,
 }
@@ -137,6 +141,7 @@ impl State {
             buffers: vec![buffer; usize::from(model.stages)],
             is_dead: false,
             is_doomed: false,
+            burst: ByHand::default(),
             record: Aside(Rc::new(Record::new(offered))),
         }
     }

@@ -1,7 +1,9 @@
 //! Story, things to try, and challenges.
 
 use super::lesson;
-use super::properties::{IS_FULL, MEMORY_LASTS, NO_DEADLOCK, NOTHING_TWICE, WITHIN_CAPACITY};
+use super::properties::{
+    IS_FULL, MEMORY_LASTS, NO_DEADLOCK, NOTHING_DROPPED, NOTHING_TWICE, WITHIN_CAPACITY,
+};
 use lab_kit::guide::Go::{From, InjectFault, Judged, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
@@ -216,6 +218,7 @@ pub(super) const TESTED: &[Tested] = &[
     Tested { law: "Each producer’s items stay in order", by: &[Counted("finished", 2)] },
     Tested { law: "The first item in is the first item out", by: &[Counted("finished", 2)] },
     Tested { law: MEMORY_LASTS, by: &[Seen("An item is put into a buffer")] },
+    Tested { law: NOTHING_DROPPED, by: &[Seen(IS_FULL)] },
 ];
 
 pub(super) const PRACTICE: Practice = Practice {

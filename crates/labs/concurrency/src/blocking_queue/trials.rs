@@ -1,6 +1,8 @@
 //! What the lab claims of itself.
 
-use super::properties::{MEMORY_LASTS, NO_DEADLOCK, NOTHING_TWICE, WITHIN_CAPACITY};
+use super::properties::{
+    MEMORY_LASTS, NO_DEADLOCK, NOTHING_DROPPED, NOTHING_TWICE, WITHIN_CAPACITY,
+};
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved};
 
 pub(super) const TRIALS: &[Trial] = &[
@@ -17,11 +19,11 @@ pub(super) const TRIALS: &[Trial] = &[
     ),
     // The counterexample is longer with one step per line than with one per critical section.
     Broken("one-condition&grain=lines", "", NO_DEADLOCK, 30),
-    // No policy for a full queue loses an item without reporting it.
+    // A full queue that blocks or rejects loses no item unnoticed. One that drops items does.
     Proved("one-condition&conditions=two&items=2&when-full=block", "", 160),
     Proved("one-condition&conditions=two&items=2&when-full=reject", "", 98),
-    Proved("one-condition&conditions=two&items=2&when-full=drop-newest", "", 98),
-    Proved("one-condition&conditions=two&items=2&when-full=drop-oldest", "", 98),
+    Broken("one-condition&conditions=two&items=2&when-full=drop-newest", "", NOTHING_DROPPED, 3),
+    Broken("one-condition&conditions=two&items=2&when-full=drop-oldest", "", NOTHING_DROPPED, 4),
     Proved("one-condition&conditions=two&items=2", "manual puts, gets and interrupts=1", 1_529),
     Broken("if-instead-of-while&producers=2&items=2", "", WITHIN_CAPACITY, 10),
     // A thread that dies with the lock keeps the others from ending.

@@ -28,6 +28,7 @@ impl Lab for Threads {
         presets: presets::PRESETS,
         lesson: lesson::LESSON,
         play: super::race::PLAY,
+        fix: &super::fix::FIX,
         guide: super::story::GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

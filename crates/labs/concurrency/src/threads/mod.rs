@@ -26,8 +26,8 @@
 //! times.
 //!
 //! Read the algorithm first: `params.rs`, `setup.rs`, `program.rs`, `state.rs`, `scheduler.rs`, `stepping.rs`,
-//! `model.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `story.rs`, `questions.rs`,
-//! `lesson.md`, `view/` and `real/`.
+//! `model.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `race/`, `fix.rs`,
+//! `story.rs`, `questions.rs`, `lesson.md`, `view/` and `real/`.
 
 // The algorithm.
 pub mod job;
@@ -46,6 +46,7 @@ pub mod timing;
 pub mod amdahl;
 mod card;
 mod coverage;
+mod fix;
 mod formulas;
 mod grids;
 mod metrics;

@@ -9,7 +9,7 @@ use kernel::{Budget, Budgets, Recipe, Run, Span, Time, UserAction, Verdict, Worl
 
 use super::BlockingQueue;
 use super::model::{CLOSINGS, KILLS, PILLS};
-use super::properties::NO_DEADLOCK;
+use super::properties::{NO_DEADLOCK, NOTHING_DROPPED};
 use super::state::{Activity, State};
 use lab_kit::Entry;
 
@@ -236,6 +236,21 @@ fn without_a_bound_the_process_dies() {
     assert_eq!((witness.inputs.len(), report.outcome), (20, Outcome::Breached));
 }
 
+#[test]
+fn only_a_queue_that_drops_items_loses_one_without_an_error() {
+    for (when_full, item) in [(2, "a2"), (3, "a1")] {
+        let recipe = queue(1, 1, 1, &[("when-full", when_full)]);
+        let (_, witness) = breach(&recipe, NOTHING, NOTHING_DROPPED);
+        assert!(
+            witness.why.starts_with(&format!("the full queue dropped {item}")),
+            "{}",
+            witness.why
+        );
+    }
+    prove(&queue(1, 1, 1, &[("when-full", 1)]), NOTHING);
+    prove(&queue(1, 1, 1, &[("put-patience", 100)]), NOTHING);
+}
+
 fn run_of(recipe: Recipe) -> Run {
     Run::new(entry().machine(&recipe, None).expect("these parameters go together"), recipe)
 }
@@ -314,7 +329,7 @@ fn littles_law_holds_in_a_run() {
     assert!((law.product() / law.present - 1.0).abs() < 0.002, "{law:?}");
 }
 
-/// *Break it* kills the thread that holds the lock, or else the next one that takes it.
+/// In a run that plays by itself, *Break it* kills the thread that holds the lock, or else the next one that takes it.
 #[test]
 fn break_it_leaves_the_lock_locked() {
     for steps in [0, 1, 2, 20] {
@@ -336,7 +351,8 @@ fn what_would_stand_still_in_time_is_refused() {
 }
 
 /// Under any parameters and any user actions but killing and poisoning, `while` and two conditions
-/// keep every law; runs tell items apart, so these are judged item by item.
+/// keep every law, except that a queue which drops items does drop them. Runs tell items apart, so
+/// these are judged item by item.
 #[test]
 fn whatever_hands_do_the_laws_hold() {
     let turn = ["capacity", "producers", "consumers", "notify", "lock", "order", "when-full"];
@@ -371,7 +387,9 @@ fn whatever_hands_do_the_laws_hold() {
         }
         run.advance(Time::END, 400);
         let link = kernel::link::write(entry().params, &run);
-        assert!(broken(&run).is_empty(), "#/lab/blocking-queue?{link}: {:?}", broken(&run));
+        let mut broken = broken(&run);
+        broken.retain(|law| *law != NOTHING_DROPPED || !entry().concerns(run.machine(), law));
+        assert!(broken.is_empty(), "#/lab/blocking-queue?{link}: {broken:?}");
     }
 }
 

@@ -1,16 +1,18 @@
-//! The three steps of *Play*: run the job, crash a worker, and ask whether the interpreter lock protects a counter.
+//! The first two steps of *Play*: run the job, and then let two threads add to one counter. `fix.rs` has the other two.
 
-use super::{COMPUTES, Job, Race, WAITS};
+use super::{COMPUTES, Job, Race, WAITS, count};
 use crate::threads::model::{Action, Threads};
 use crate::threads::state::State;
 use kernel::{Machine, Span, Tone};
 use lab_kit::measure::numbers::stopwatch;
-use lab_kit::play::{AnyDriver, Outcome, Play, Script, Switch, frame};
+use lab_kit::play::{AnyDriver, Naive, Outcome, Play, Script, Switch, frame};
 
 pub const PLAY: Play = Play {
     preset: "job",
     param: "sharing",
-    by_hand_params: &["cores", "work", "io", "start", "copy", "switch", "quantum"],
+    by_hand_params: &[
+        "cores", "work", "io", "start", "copy", "switch", "quantum", "run-as", "sharing",
+    ],
     driver: Some(AnyDriver::of::<Race>()),
     buttons: &["run"],
     switch: Some(Switch {
@@ -20,6 +22,11 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
+    // As on a real machine, a quantum is far longer than an addition.
+    naive: Some(Naive {
+        change: "sharing=plain&quantum=20",
+        note: "On threads that each read the counter, add 1 and write it back.",
+    }),
     tested: crate::threads::story::TESTED,
     ..Play::NONE
 };
@@ -32,8 +39,8 @@ fn fault(script: &mut Script) -> Option<String> {
         return script.inject(plain_fault);
     }
     script.settle()?;
-    script.act("crash")?;
-    Some("Crash a worker during the job".to_owned())
+    script.act("count")?;
+    Some("Let two threads add to one counter".to_owned())
 }
 
 fn plain_fault(lab: &Threads, state: &State) -> Option<Action> {
@@ -45,17 +52,23 @@ fn plain_fault(lab: &Threads, state: &State) -> Option<Action> {
 }
 
 fn refusal(machine: &dyn Machine, _: &str) -> Option<String> {
-    let job = frame::<Race>(machine)?.state.as_ref()?;
-    (job.running > 0)
-        .then(|| "The lanes run one job at a time. Wait until this job has ended.".to_owned())
+    (!frame::<Race>(machine)?.state.is_idle())
+        .then(|| "Only one job runs at a time. Wait until this job has ended.".to_owned())
 }
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<Race>(machine)?;
-    of_job(frame.model, frame.state.as_ref())
+    of_state(frame.model, frame.state)
 }
 
-pub(super) fn of_job(race: &Race, job: Option<&Job>) -> Option<Outcome> {
+pub(super) fn of_state(race: &Race, state: &super::State) -> Option<Outcome> {
+    match state.count.get() {
+        Some(count) => Some(count::outcome(&race.setup, *count)),
+        None => of_job(race, state.job.as_ref()),
+    }
+}
+
+fn of_job(race: &Race, job: Option<&Job>) -> Option<Outcome> {
     let job = job?;
     if job.running > 0 {
         return Some(Outcome::pending("Your job is running, the same work in each lane."));

@@ -1,8 +1,10 @@
-//! The picture of the job: three lanes on one time axis, with a row for each worker.
+//! The picture of the job: three lanes on one time axis, with a row for each worker. After the fault, it is the
+//! picture of the counter.
 
 use super::lane::{Activity, Lane, Runner};
-use super::{Job, Race};
-use kernel::Frame;
+use super::{Job, Race, count};
+use crate::threads::view::watched_counter;
+use kernel::{Frame, Time, World};
 use lab_kit::measure::numbers::{counted, stopwatch};
 use lab_kit::play::Driver;
 use lab_kit::view::Scene;
@@ -21,7 +23,14 @@ struct Picture<'a> {
 }
 
 pub(super) fn picture(frame: &Frame<'_, Race>, scene: &Scene) -> Html {
-    let (canvas, job, setup) = (Canvas::of(scene.width), frame.state.as_ref(), &frame.model.setup);
+    if let Some(count) = frame.state.count.get() {
+        let round = count::round(&frame.model.setup, count.steps);
+        let now = Time::ZERO + frame.now.since(count.began);
+        let picture = |frame| watched_counter(&frame, &Scene { now, ..scene.clone() });
+        return World::frame(&round, now).map(picture).unwrap_or_default();
+    }
+    let (canvas, job, setup) =
+        (Canvas::of(scene.width), frame.state.job.as_ref(), &frame.model.setup);
     let area = canvas.rect().inset(canvas.pick(24.0, 8.0), canvas.pick(14.0, 6.0));
     let longest = job.into_iter().flat_map(|job| job.lanes.iter()).map(|lane| lane.took).max();
     let axis = TimeAxis::new(area.inset(8.0, 0.0), 0.0..longest.map_or(1.0, |it| it.as_secs_f64()));

@@ -80,6 +80,14 @@ impl View for Threads {
     }
 }
 
+/// The picture of the counter, in which no thread can be stepped by hand.
+pub(super) fn watched_counter(frame: &Frame<'_, Threads>, scene: &Scene) -> Html {
+    let mut picture = Picture::of(frame, scene);
+    picture.threads.iter_mut().for_each(|thread| thread.offer = None);
+    let svg = picture.canvas.svg(frame.model.summary(frame.state));
+    svg.child(tag!(g, class: "threads-picture").child(counter::counter(&picture))).into()
+}
+
 impl<'a> Picture<'a> {
     fn of(frame: &'a Frame<'a, Threads>, scene: &'a Scene) -> Picture<'a> {
         Picture { frame, scene, canvas: Canvas::of(scene.width), threads: shown::threads(frame) }
