@@ -135,6 +135,7 @@ impl Lab for Architecture {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

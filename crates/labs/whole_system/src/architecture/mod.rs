@@ -4,8 +4,8 @@
 //! way through the components, by the policies of the labs on traffic.
 //!
 //! Read the algorithm first: `params.rs`, `components.rs`, `messages.rs`, `state.rs`, `engine/`, `model.rs`,
-//! `observer.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `play.rs`, `story.rs`, `questions.rs`,
-//! `lesson.md`, `view/` and `real.rs`.
+//! `observer.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `play.rs`, `fix.rs`, `story.rs`,
+//! `questions.rs`, `lesson.md`, `view/` and `real.rs`.
 
 // The algorithm.
 mod components;
@@ -23,6 +23,7 @@ mod state;
 // The teaching.
 mod card;
 mod caveats;
+mod fix;
 mod formulas;
 mod play;
 mod problems;

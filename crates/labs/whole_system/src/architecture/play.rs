@@ -1,4 +1,4 @@
-//! The three steps of *Play*: send a request, kill the database, and ask whether one dead machine causes an outage.
+//! The first two steps of *Play*: send a request, and then kill the database. `fix.rs` has the other two.
 
 use super::components::{Component, Id};
 use super::headroom;
@@ -27,7 +27,8 @@ pub const PLAY: Play = Play {
     ..Play::NONE
 };
 
-/// The primary of the user's shard dies first, and then the load balancer.
+/// The primary of the user's shard dies first, and then the load balancer. A request follows after the time for a
+/// failover.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
@@ -42,6 +43,7 @@ fn fault(script: &mut Script) -> Option<String> {
     };
     let request = if model.has_writes() { Action::Write } else { Action::Read };
     script.act(&Action::Kill { id }.text())?;
+    script.settle()?;
     script.act(&request.text())?;
     Some(["Kill ", name].concat())
 }
@@ -62,7 +64,7 @@ fn refusal(_: &dyn Machine, action: &str) -> Option<String> {
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<Architecture>(machine).filter(|it| it.model.is_manual())?;
-    let (design, state) = (frame.model, frame.state);
+    let design = frame.model;
     let is_news = |fact: &&Fact| {
         matches!(
             fact,
@@ -77,7 +79,7 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let (tone, text) = match trip.end {
         None => return Some(Outcome::pending(&format!("Your {kind} is on its way."))),
         Some(End::Answered(took)) => {
-            let (tone, remark) = remark(design, state);
+            let (tone, remark) = remark(&frame);
             let (took, path) = (duration(took.as_secs_f64()), path(&trip));
             (tone, format!("Your {kind} took {took}: {path}.{remark}"))
         }
@@ -122,11 +124,13 @@ fn path(trip: &Trip) -> String {
 }
 
 /// What one answered request does not show: a dead machine, or an overload under the daily users.
-fn remark(design: &Architecture, state: &State) -> (Tone, String) {
+fn remark(frame: &Frame<'_, Architecture>) -> (Tone, String) {
+    let (design, state) = (frame.model, frame.state);
     let mut dead = state.all().filter(|(_, it)| it.status == Status::Dead);
     if let Some((id, _)) = dead.next() {
         let text = match dead.count() {
-            0 => format!(" It did not need {id}, which is dead."),
+            0 => failover(frame, id)
+                .unwrap_or_else(|| format!(" It did not need {id}, which is dead.")),
             more => format!(" It needed none of the {} dead machines.", more + 1),
         };
         return (Tone::Ok, text);
@@ -143,6 +147,18 @@ fn remark(design: &Architecture, state: &State) -> (Tone, String) {
     }
 }
 
+/// Which machine has taken over from a dead one, and how long that took.
+fn failover(frame: &Frame<'_, Architecture>, dead: Id) -> Option<String> {
+    let death = frame.recent.iter().rposition(|it| it.fact == Fact::Died { id: dead })?;
+    frame.recent.range(death..).find_map(|it| match it.fact {
+        Fact::TookOver { id } if id.component == dead.component => {
+            let took = duration(it.at.since(frame.recent[death].at).as_secs_f64());
+            Some(format!(" Before that, {dead} had died, and {id} took over after {took}."))
+        }
+        _ => None,
+    })
+}
+
 /// Whether another machine does the work of a dead one.
 fn spare(frame: &Frame<'_, Architecture>, dead: Id) -> String {
     let mut since = facts(frame).take_while(|it| !matches!(it, Fact::Sent { .. }));
@@ -150,14 +166,16 @@ fn spare(frame: &Frame<'_, Architecture>, dead: Id) -> String {
         Fact::TookOver { id } if id.component == dead.component => Some(id),
         _ => None,
     });
-    let (count, name) = match dead.component {
-        Component::Database => (frame.model.copies(), "replica"),
-        Component::Server => (frame.model.servers, "second server"),
-        component => (frame.model.machines(component), "standby"),
+    let count = match dead.component {
+        Component::Database => frame.model.copies(),
+        Component::Server => frame.model.servers,
+        component => frame.model.machines(component),
     };
     match successor {
         Some(id) => format!("After a failover, {id} has taken over. Send it again."),
-        None if count == 1 => format!("It has no {name}, so it is a single point of failure."),
+        None if count == 1 => {
+            "Such requests fail until it runs again: it is a single point of failure.".to_owned()
+        }
         None => "No other machine has taken over.".to_owned(),
     }
 }
@@ -180,8 +198,8 @@ mod tests {
     fn a_database_without_a_replica_is_a_single_point_of_failure() {
         assert_eq!(
             said("by-hand", &["read", "break"]),
-            "Your write failed, because database machine 1 is dead. It has no replica, so it is a single point of \
-             failure."
+            "Your write failed, because database machine 1 is dead. Such requests fail until it runs again: it is \
+             a single point of failure."
         );
     }
 
@@ -196,13 +214,10 @@ mod tests {
     }
 
     #[test]
-    fn a_replica_takes_the_next_write() {
-        assert!(
-            said("by-hand&replicas=1", &["break"]).contains("database machine 2 has taken over")
-        );
-        assert!(
-            said("by-hand&replicas=1", &["break", "write"]).contains("stored it in the database")
-        );
+    fn a_replica_takes_the_write_after_its_failover() {
+        let text = said("by-hand&replicas=1", &["break"]);
+        assert!(text.contains("stored it in the database"), "{text}");
+        assert!(text.contains("database machine 2 took over after"), "{text}");
     }
 
     #[test]

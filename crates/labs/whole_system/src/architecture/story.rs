@@ -244,6 +244,7 @@ pub(super) const PRACTICE: Practice = Practice {
     scenario: super::problems::SCENARIO,
     task_topic: Some(WHOLE_RUN),
     guess_topics: &[GuessTopic { challenge: "url-shortener", topic: CODES }],
+    ..Practice::NONE
 };
 
 pub const GUIDE: Guide = Guide {
