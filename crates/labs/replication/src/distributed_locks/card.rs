@@ -127,6 +127,7 @@ impl Lab for OneSeat {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::sale::PLAY,
+        fix: &super::fix::FIX,
         guide: GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

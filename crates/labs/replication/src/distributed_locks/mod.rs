@@ -19,6 +19,7 @@ pub mod rules;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod metrics;
 mod questions;
 mod sale;

@@ -212,6 +212,7 @@ pub(super) const PRACTICE: Practice = Practice {
      wants=different-seats",
         &[Work::Count("sold")],
     ),
+    unlisted: &["save-the-seat"],
     ..Practice::NONE
 };
 

@@ -19,6 +19,7 @@ mod swim;
 mod card;
 mod coverage;
 mod episode;
+mod fix;
 mod formulas;
 mod play;
 mod questions;

@@ -1,4 +1,4 @@
-//! The three steps of *Play*: crash s1, only freeze it, and ask whether a pause can be taken for a crash.
+//! The first two steps of *Play*: crash s1, and then only partition it from s2, which takes that for a crash.
 
 use super::episode::Episode;
 use super::messages::{Action, Status};
@@ -37,14 +37,21 @@ fn fault(script: &mut Script) -> Option<String> {
         });
     }
     script.settle()?;
-    let is_stopped = script.frame::<FailureDetector>()?.state.truth != NodeStatus::Up;
-    if is_stopped {
-        script.act(&Action::Resume.text())?;
-        script.settle()?;
+    let state = script.frame::<FailureDetector>()?.state;
+    let (is_cut, is_stopped) = (state.is_cut, state.truth != NodeStatus::Up);
+    for (is_needed, repair) in [(is_cut, Action::Heal), (is_stopped, Action::Resume)] {
+        if is_needed {
+            script.act(&repair.text())?;
+            script.settle()?;
+        }
     }
     script.frame::<FailureDetector>()?.state.all(Status::Alive).then_some(())?;
-    script.act(&Action::Freeze.text())?;
-    Some(if is_stopped { "Resume s1, then freeze it".to_owned() } else { Action::Freeze.words() })
+    script.act(&Action::Cut.text())?;
+    Some(match (is_stopped, is_cut) {
+        (true, _) => "Resume s1, then partition it from s2".to_owned(),
+        (false, true) => "Heal, then partition s1 from s2 again".to_owned(),
+        (false, false) => Action::Cut.words(),
+    })
 }
 
 fn refusal(machine: &dyn Machine, _: &str) -> Option<String> {
@@ -270,14 +277,25 @@ mod tests {
     #[test]
     fn a_short_pause_passes_and_a_long_one_is_taken_for_a_crash() {
         assert!(said("by-hand", &["pause"]).contains("no server declared it dead"));
-        let text = said("by-hand", &["crash", "break"]);
+        let text = said("by-hand", &["freeze"]);
         assert!(text.contains("only paused, yet all 999 other servers declared it dead"), "{text}");
     }
 
     #[test]
+    fn the_fault_partitions_a_server_that_runs_and_is_trusted() {
+        for presses in [&["break"][..], &["crash", "break"], &["break", "break"]] {
+            let text = said("by-hand", presses);
+            assert!(
+                text.starts_with("Server s1 runs, but is partitioned from s2. At worst"),
+                "{text}"
+            );
+        }
+    }
+
+    #[test]
     fn only_an_incarnation_number_ends_the_rumour() {
-        assert!(said("by-hand", &["break", "resume"]).contains("s1 refuted the rumour"));
-        assert!(said("by-hand&incarnations=off", &["break", "resume"]).contains("cannot refute"));
+        assert!(said("by-hand", &["freeze", "resume"]).contains("s1 refuted the rumour"));
+        assert!(said("by-hand&incarnations=off", &["freeze", "resume"]).contains("cannot refute"));
     }
 
     #[test]

@@ -16,6 +16,7 @@ mod version;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod published;
 mod questions;
 mod register;

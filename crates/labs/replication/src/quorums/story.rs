@@ -260,6 +260,7 @@ pub const GUIDE: Guide = Guide {
     }],
     paced: &[
         "put-get",
+        "put-get-one",
         "quorums",
         "cart",
         "last-wins",

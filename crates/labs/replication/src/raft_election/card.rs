@@ -99,6 +99,7 @@ impl Lab for Failover {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::by_hand::PLAY,
+        fix: &super::fix::FIX,
         guide: GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

@@ -17,6 +17,7 @@ mod rules;
 mod by_hand;
 mod card;
 mod coverage;
+mod fix;
 mod formulas;
 mod questions;
 mod story;

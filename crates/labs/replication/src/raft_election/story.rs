@@ -187,6 +187,7 @@ pub(super) const PRACTICE: Practice = Practice {
         "Jitter against split votes",
     ],
     scenario: Scenario::new("lifetime latency every elections", &[Work::Count("acknowledged")]),
+    unlisted: &["lose-a-write"],
     ..Practice::NONE
 };
 

@@ -92,6 +92,12 @@ const COVERAGE: Coverage = Coverage {
             "The leader commits an earlier term’s entry by counting copies.",
         )
         .with_budgets("writes=1&elections=3"),
+        Mistake::new(
+            "mistake=keep-conflict",
+            "none",
+            "A follower keeps an entry that conflicts with the leader’s log.",
+        ),
+        Mistake::new("mistake=blind-vote", "none", "Servers vote without comparing logs."),
     ],
     ..Coverage::NONE
 };
@@ -113,6 +119,7 @@ impl Lab for RaftLog {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: story::GUIDE,
         practice: story::PRACTICE,
         questions: questions::QUESTIONS,

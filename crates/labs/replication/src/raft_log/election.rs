@@ -2,6 +2,7 @@
 
 use super::log::Command;
 use super::messages::Fact;
+use super::model::Mistake;
 use super::observer;
 use super::state::{Group, Role};
 use super::step::Step;
@@ -17,7 +18,8 @@ impl Step<'_, '_> {
         everyone().for_each(|server| self.learn_term(server, term));
 
         let log = |server: u8| &self.state.server(server).log;
-        let refuses = |voter: &u8| log(*voter).is_newer_than(log(candidate));
+        let compares = self.model.mistake != Mistake::BlindVote;
+        let refuses = |voter: &u8| compares && log(*voter).is_newer_than(log(candidate));
         let refusers: Group = asked.members().filter(refuses).collect();
         let voters: Group = everyone().filter(|voter| !refusers.has(*voter)).collect();
         if refusers.count() > 0 {

@@ -134,6 +134,8 @@ kernel::worded! {
             "entry {index} was committed as {command}, but the new leader s{server} lacks it";
         Changed { server: u8, index: u32, old: Command, new: Command } = Sense::mark(Lost),
             "entry {index} was committed as {old}, but s{server} applied {new} in its place";
+        Retained { server: u8, index: u32 } = Sense::note(Lost, *server),
+            "s{server} kept its own entry {index}, although the leader sent another";
     }
 }
 

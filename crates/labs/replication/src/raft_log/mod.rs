@@ -20,6 +20,7 @@ mod step;
 
 // The teaching.
 mod card;
+mod fix;
 mod outcome;
 mod play;
 mod questions;

@@ -23,6 +23,10 @@ kernel::choices! {
         Truncate = "truncate",
         /// A leader commits an earlier term's entry because a majority has it.
         OldTerm = "old-term",
+        /// A follower keeps its own entry where the leader sends one of another term.
+        KeepConflict = "keep-conflict",
+        /// A server votes for a candidate whose log is older than its own.
+        BlindVote = "blind-vote",
     }
 }
 
@@ -41,11 +45,11 @@ kernel::params! {
     pub(crate) struct RaftLog {
         /// How many servers there are. At the start, s1 leads.
         major servers: u8 = 3, Linear(2, 7), "servers";
-        /// Leaves out one rule: check the preceding entry, delete only on a conflict, or count only this term’s
-        /// entries.
+        /// Leaves out one rule: check the preceding entry, delete only on a conflict, count only this term’s
+        /// entries, replace a conflicting entry, or compare logs before a vote.
         major mistake: Mistake = 0, Mistake::RANGE, "mistake",
             labels: &["none", "no check of preceding entry", "every append truncates",
-                "counts an old term’s copies"];
+                "counts an old term’s copies", "keeps a conflicting entry", "votes without comparing logs"];
         /// One append carries at most so many entries. The leader sends more after the reply, or after 75 ms.
         major batch: u32 = 4, Linear(1, 8), "entries per append";
         /// A message takes 15 ms. To and from the last server, it takes so much longer.

@@ -40,7 +40,11 @@ pub(super) fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let cause = facts(&frame).find(|fact| fact.is_cause());
     let harm = news(&frame).filter(|fact| fact.is_harm()).last();
     let (tone, text) = match (harm, cause) {
-        (Some(harm), _) => (Tone::Lost, format!("A property is violated: {}.", harm.words())),
+        (Some(harm), _) => {
+            let retained = news(&frame).find(|fact| matches!(fact, Fact::Retained { .. }));
+            let why = retained.map(|fact| format!("Server {}. ", fact.words())).unwrap_or_default();
+            (Tone::Lost, format!("{why}A property is violated: {}.", harm.words()))
+        }
         _ if let Some(action) = prompt(&frame) => after_prompt(&frame, action, is_final),
         (_, Some(Fact::Refused { command })) => {
             let why = shortage(state).unwrap_or_else(|| match state.leader() {
@@ -144,6 +148,7 @@ fn after_change(frame: &Frame<'_, RaftLog>) -> (Tone, String) {
     };
     let is_new = news(frame).any(|fact| matches!(fact, Fact::Elected { .. }));
     let text = match (is_new, kept(state, leader)) {
+        (false, _) if repair(frame).is_some() => format!("The leader is now s{leader}."),
         (false, _) => format!("The leader is still s{leader}."),
         (true, None) => format!("Then s{leader} took over."),
         (true, Some(write)) => format!(

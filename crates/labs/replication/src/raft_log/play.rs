@@ -1,4 +1,4 @@
-//! The three steps of *Play*: write, crash the leader during a write, and ask whether a committed write can be lost.
+//! The first two steps of *Play*: write, and crash the leader during a write, so that it returns with another log.
 
 use super::log::{Command, WRITE_MAX};
 use super::messages::Action;
@@ -12,7 +12,7 @@ const EXAMPLE: &str = "x = 7";
 pub const PLAY: Play = Play {
     preset: "by-hand",
     script: Some("crashes"),
-    param: "mistake",
+    param: "servers",
     fields: &[Field {
         label: "Your write",
         example: EXAMPLE,
@@ -38,7 +38,8 @@ fn command(text: &str) -> Option<Command> {
     Command::parse(&text.trim().replace('＝', "="))
 }
 
-/// The crash comes after one write and during another, so that the two can be compared.
+/// The crash comes after one write and during another, so that the two can be compared. The restart comes after
+/// the election, so that the old leader’s last entry conflicts with the new leader’s.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
@@ -58,7 +59,9 @@ fn fault(script: &mut Script) -> Option<String> {
     };
     script.act(&action.text())?;
     script.act(&Action::Crash { server }.text())?;
-    Some(format!("Crash s{server} while it writes {command}"))
+    script.settle()?;
+    script.act(&Action::Restart { server }.text())?;
+    Some(format!("Crash s{server} while it writes {command}, then restart it"))
 }
 
 fn plain_fault(_: &RaftLog, state: &State) -> Option<Action> {
@@ -80,6 +83,21 @@ mod tests {
             let text = said("by-hand", &[fault]);
             assert!(text.ends_with("took over."), "{text}");
         }
+    }
+
+    #[test]
+    fn the_old_leader_applies_its_uncommitted_write_only_if_it_keeps_a_conflicting_entry() {
+        let text = said("by-hand", &["break"]);
+        assert!(text.contains("At entry 2, s1 replaced its uncommitted"), "{text}");
+        let text = said("by-hand&mistake=keep-conflict", &["break"]);
+        assert!(text.contains("entry 2 was committed as no-op, but s1 applied"), "{text}");
+    }
+
+    #[test]
+    fn a_vote_without_comparing_logs_elects_a_server_that_lacks_a_committed_entry() {
+        let presses = ["crash 2", "set x = 7", "restart 2", "elect 2 by 3"];
+        let text = said("by-hand&timers=off&mistake=blind-vote", &presses);
+        assert!(text.contains("committed as x = 7, but the new leader s2 lacks it"), "{text}");
     }
 
     #[test]

@@ -17,7 +17,8 @@ const CHECK: &[CheckQuestion] = &[
         .between("With Raft’s rule", "If every append truncates")])
         .with_caveat(
             "A server refuses to vote for a log that is older than its own. Messages may be late, but those of an \
-             old term or of a crashed server are dropped. The other two mistakes need more than one election.",
+             old term or of a crashed server are dropped. A missing consistency check or commit rule shows only \
+             after more than one election.",
         ),
     CheckQuestion::new("matching", "Can two logs share an entry, but differ before it?", MATCHING)
         .of("three servers, two writes, two elections and two entries per append", "batch=2")

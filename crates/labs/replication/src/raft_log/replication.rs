@@ -131,7 +131,13 @@ impl Step<'_, '_> {
     fn store(&mut self, id: u8, entries: &Entries) {
         let log = &mut self.state.server_mut(id).log;
         let is_known = |(index, entry): &(u32, &Entry)| log.term(*index) == Some(entry.term);
-        let known = entries.indexed().take_while(is_known).count();
+        let mut known = entries.indexed().take_while(is_known).count();
+        let held = entries.all.len().min((log.last_index() - entries.after) as usize);
+        let is_retained = self.model.mistake == Mistake::KeepConflict && known < held;
+        if is_retained {
+            self.cx.tell(Fact::Retained { server: id, index: entries.after + known as u32 + 1 });
+            known = held;
+        }
         let agreed = entries.after + known as u32;
         if agreed < entries.end() {
             let deleted = log.truncate(agreed);
@@ -145,6 +151,8 @@ impl Step<'_, '_> {
             observer::stored(self.state, id, agreed, self.cx);
         } else if self.model.mistake == Mistake::Truncate && agreed < log.last_index() {
             self.cx.tell(Fact::Truncated { server: id, entries: log.truncate(agreed) });
+        } else if is_retained {
+            return;
         } else {
             return self.ignore(id, entries);
         }

@@ -75,6 +75,7 @@ impl Lab for Coordination {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::joining::PLAY,
+        fix: &super::fix::FIX,
         guide: GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

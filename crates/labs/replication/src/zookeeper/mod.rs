@@ -18,6 +18,7 @@ mod tree;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod joining;
 mod questions;
 #[cfg(feature = "view")]

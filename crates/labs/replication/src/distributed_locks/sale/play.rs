@@ -1,19 +1,19 @@
-//! The three steps of *Play*: buy a seat, pause its buyer, and ask whether a seat can be sold twice.
+//! The first two steps of *Play*: buy a seat, and pause its buyer until the seat is sold twice.
 
 use super::{A, B, End, Order, Plot, SEATS, Sale, read_seat};
 use crate::distributed_locks::messages::{Action, Who};
 use crate::distributed_locks::model::State;
-use crate::distributed_locks::rules::{Guard, Lock, OneSeat};
+use crate::distributed_locks::rules::{Lock, OneSeat};
 use kernel::{Machine, Tone};
 use lab_kit::play::{
-    AnyDriver, Extended, Extension, Field, Outcome, Play, Script, Switch, Typed, extended,
+    AnyDriver, Extended, Extension, Field, Outcome, Play, Script, Typed, extended,
 };
 
 pub const PLAY: Play = Play {
     preset: "buy",
     script: Some("checked"),
-    param: "guard",
-    by_hand_params: &["guard", "lock", "lifetime", "pause", "payment"],
+    param: "pause",
+    by_hand_params: &["pause", "guard", "lock", "lifetime", "payment", "servers"],
     driver: Some(AnyDriver::of::<Extended<Sale>>()),
     fields: &[Field {
         label: "Seat",
@@ -25,10 +25,6 @@ pub const PLAY: Play = Play {
             ("Both", |seat| order(Plot::Race, seat)),
         ],
     }],
-    switch: Some(Switch {
-        param: "guard",
-        values: [(Guard::Nothing as i64, "Only the lock"), (Guard::Reads as i64, "Fencing tokens")],
-    }),
     outcome,
     refusal,
     fault,
@@ -98,6 +94,12 @@ fn result(model: &OneSeat, state: &State, sale: &Sale, order: Order) -> (Tone, S
     };
     let cause = match model.lock {
         Lock::None => "No lock kept the buyers apart".to_owned(),
+        Lock::Redlock if order.plot == Plot::Pause => {
+            format!(
+                "A paused for {} s, its lock expired on all {} servers",
+                model.pause, model.servers
+            )
+        }
         _ if order.plot == Plot::Pause => {
             format!("A paused for {} s, its lock expired after {ttl} s", model.pause)
         }

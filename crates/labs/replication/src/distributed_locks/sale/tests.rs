@@ -26,6 +26,7 @@ fn only_a_lock_keeps_two_buyers_apart() {
 #[test]
 fn a_pause_beyond_the_ttl_needs_a_check_in_the_database() {
     says("", &["buy-pause 7"], "Seat 7 is sold twice. A paused for 20 s");
+    says("&lock=redlock", &["buy-pause 7"], "its lock expired on all 5 servers");
     says("&guard=token-on-read-too", &["buy-pause 7"], "its fencing token was too old");
     says("&guard=only-if-free", &["buy-pause 7"], "the write of A: the seat was taken");
     says("&lifetime=60", &["buy-pause 7"], "still held the lock");

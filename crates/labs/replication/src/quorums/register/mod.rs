@@ -33,10 +33,12 @@ struct Register(ReplicatedStore);
 enum Order {
     Put(u16),
     Get,
-    /// A put that some replicas miss, and then a get.
+    /// A put that reaches no more replicas than it needs, and then a get.
     Miss(u16),
     /// A crash or a restart.
     Store(Action),
+    /// A put that only the last running replica misses, and then a get.
+    MissOne(u16),
 }
 
 /// How a request stands.
@@ -88,6 +90,11 @@ impl Session {
         self.values.get(usize::from(version).checked_sub(1)?).copied()
     }
 
+    /// A value that differs from the latest. Only that tells a fresh read from a stale one.
+    fn next_value(&self) -> u16 {
+        self.values.last().map_or(5, |last| (last + 1) % (VALUE_MAX + 1))
+    }
+
     fn latest(&mut self) -> Option<&mut Request> {
         self.get.as_mut().or(self.put.as_mut().map(|it| &mut it.1))
     }
@@ -126,7 +133,7 @@ impl Register {
         self.0.replicas().filter(|at| state.is_up(*at)).collect()
     }
 
-    /// The replicas that miss a put under the fault: as many as W allows, and at least one.
+    /// The replicas that miss a put under [`Order::Miss`]: as many as W allows, and at least one.
     fn victims(&self, state: &State) -> Vec<Node> {
         let mut running = self.running(state);
         running.split_off(running.len().saturating_sub(1).min(self.0.w.into()))
@@ -253,6 +260,10 @@ impl Model for Register {
                 session.is_get_next = true;
                 self.put(session, *value, &self.victims(&session.store), cx);
             }
+            Order::MissOne(value) => {
+                session.is_get_next = true;
+                self.put(session, *value, self.running(&session.store).pop().as_slice(), cx);
+            }
             Order::Store(action) => {
                 if let (Action::Crash { at } | Action::Restart { at }, None) =
                     (action, &session.store.request)
@@ -274,6 +285,14 @@ impl Model for Register {
         }));
     }
 
+    fn by_hand(&self, session: &Session, out: &mut Vec<Order>) {
+        let store = &session.store;
+        let is_possible = store.request.is_none() && store.next_letter().is_some();
+        if is_possible && self.victims(store).len() > 1 {
+            out.push(Order::Miss(session.next_value()));
+        }
+    }
+
     fn accepts(&self, session: &Session, order: &Order) -> bool {
         let mut menu = Vec::new();
         self.actions(session, &mut menu);
@@ -285,6 +304,7 @@ impl Model for Register {
             Order::Put(value) => format!("Put x = {value}"),
             Order::Get => "Get x".to_owned(),
             Order::Miss(value) => format!("Let replicas miss x = {value}"),
+            Order::MissOne(value) => format!("Let one replica miss x = {value}"),
             Order::Store(action) => action.words(),
         }
     }
@@ -294,6 +314,7 @@ impl Model for Register {
             Order::Put(value) => format!("put {value}"),
             Order::Get => "get".to_owned(),
             Order::Miss(value) => format!("miss {value}"),
+            Order::MissOne(value) => format!("miss-one {value}"),
             Order::Store(action) => action.text(),
         }
     }
@@ -303,6 +324,7 @@ impl Model for Register {
         match text.split_once(' ') {
             Some(("put", text)) => value(text).map(Order::Put),
             Some(("miss", text)) => value(text).map(Order::Miss),
+            Some(("miss-one", text)) => value(text).map(Order::MissOne),
             Some(_) => self.0.read_action(&session.store, text).map(Order::Store),
             None => (text == "get").then_some(Order::Get),
         }

@@ -1,4 +1,4 @@
-//! The three steps of *Play*: put and get x, let a replica miss a put, and ask whether a read can be stale.
+//! The first two steps of *Play*: put and get x, and let a replica miss a put, so that a read is stale.
 
 use super::words::names;
 use super::{End, Order, Register, Request, Session, VALUE_MAX};
@@ -8,7 +8,7 @@ use kernel::{Machine, Model, Tone};
 use lab_kit::play::{AnyDriver, Field, Outcome, Play, Script, Typed, facts, frame};
 
 pub const PLAY: Play = Play {
-    preset: "put-get",
+    preset: "put-get-one",
     script: Some("quorums"),
     param: "r",
     by_hand_params: &["r", "w", "n", "repair"],
@@ -42,20 +42,19 @@ fn fault(script: &mut Script) -> Option<String> {
     script.settle()?;
     let frame = script.frame::<Register>()?;
     let (register, session) = (frame.model, frame.state);
-    let (running, needed) = (register.running(&session.store).len(), usize::from(register.0.w));
+    let (running, needed) = (register.running(&session.store), usize::from(register.0.w));
     // A put that the client refuses reaches no replica.
-    session.store.next_letter().filter(|_| running >= needed)?;
-    // Only a new value tells a fresh read from a stale one.
+    session.store.next_letter().filter(|_| running.len() >= needed)?;
     let last = session.values.last();
     let typed =
         script.typed().and_then(|text| text.trim().parse().ok()).filter(|it| last != Some(it));
-    let value = typed.unwrap_or_else(|| last.map_or(5, |last| (last + 1) % (VALUE_MAX + 1)));
-    let victims = names(&register.victims(&session.store));
+    let value = typed.unwrap_or_else(|| session.next_value());
+    let victim = running.last()?;
     // Where the put needs every replica, it times out, and no get follows.
-    let then = if running > needed { ", then get x" } else { "" };
-    let action = register.write_action(&Order::Miss(value));
+    let then = if running.len() > needed { ", then get x" } else { "" };
+    let action = register.write_action(&Order::MissOne(value));
     script.act(&action)?;
-    Some(format!("Let {victims} miss x = {value}{then}"))
+    Some(format!("Let {victim} miss x = {value}{then}"))
 }
 
 fn refusal(machine: &dyn Machine, _: &str) -> Option<String> {
@@ -155,8 +154,8 @@ fn of_result(store: &ReplicatedStore, session: &Session, get: &Request, version:
     if version < session.acknowledged {
         let latest = session.written(session.acknowledged);
         let text = format!(
-            "Stale read: the get returned {result}, not {latest}. Its quorum, {quorum}, missed that put. \
-             With R + W ≤ N, quorums need not overlap."
+            "Stale read: the get returned {result}, not {latest}. The put was acknowledged, but the get took \
+             its answer from {quorum}, which had missed that put."
         );
         return Outcome::new(Tone::Lost, &text);
     }
@@ -166,21 +165,22 @@ fn of_result(store: &ReplicatedStore, session: &Session, get: &Request, version:
         None => {
             (Tone::Plain, format!("The get found no value of x at {quorum}. Put a value first."))
         }
-        Some(End::Done(_)) if overlap.is_empty() => (
-            Tone::Wait,
-            format!(
-                "The get returned {result} from {quorum}. The quorums do not overlap, so this read is fresh only because the value arrived in time."
-            ),
-        ),
+        Some(End::Done(_)) if overlap.is_empty() => {
+            let holders = Vec::from_iter(get.replicas().filter(|at| !behind.contains(at)));
+            (
+                Tone::Wait,
+                format!(
+                    "The get returned {result} from {quorum}. The put had not waited for {0}, but the value reached {0} in time.",
+                    names(&holders)
+                ),
+            )
+        }
         Some(End::Done(_)) if !behind.is_empty() => (
             Tone::Ok,
             format!(
-                "The get returned {result}, although {} missed that put. The quorums overlap at {overlap}, and the newest version wins. {}.",
+                "The get returned {result}, although {} missed that put. The quorums overlap at {overlap}, and the newest version wins.{}",
                 names(&behind),
-                match session.has_repaired {
-                    true => "Read repair then spread it",
-                    false => "Try smaller quorums under Parameters",
-                }
+                if session.has_repaired { " Read repair then spread it." } else { "" }
             ),
         ),
         Some(End::Done(_)) => {

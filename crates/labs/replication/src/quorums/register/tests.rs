@@ -51,9 +51,18 @@ fn the_log_has_the_values_of_the_user() {
 }
 
 #[test]
-fn the_fault_is_replayed_under_any_quorums() {
+fn the_fault_hits_one_replica_whatever_the_quorums() {
+    let actions = ["put 5", "break"];
+    says("&w=1&r=1", &actions, "took its answer from s3, which had missed that put");
+    says("&w=1&r=2", &actions, "had not waited for s2, but the value reached s2 in time");
+    says("&w=2&r=2", &actions, "although s3 missed that put");
+    says("&w=3&r=1", &actions, "needs W = 3 acknowledgements, and 2 came");
+}
+
+#[test]
+fn the_worst_miss_is_stale_exactly_where_quorums_need_not_overlap() {
     let entry = entry::<ReplicatedStore>();
-    let (run, _) = pressed(entry, "put-get", &["put 42", "get", "break"]);
+    let (run, _) = pressed(entry, "put-get", &["put 42", "get", "miss 43"]);
     let presses = history::presses(entry, &*run.machine_at(0), &run.recipe().inputs);
     for n in 2..=5 {
         for (w, r) in (1..=n).flat_map(|w| (1..=n).map(move |r| (w, r))) {

@@ -1,4 +1,4 @@
-//! The three steps of *Play*: write, crash the leader during a write, and ask whether a failover can lose one.
+//! The first two steps of *Play*: write, and crash the leader during a write.
 
 use super::{TEXT_MAX, WRITE, fits, sentence};
 use crate::raft_election::messages::Action;

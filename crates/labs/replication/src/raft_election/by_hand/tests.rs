@@ -1,4 +1,4 @@
-//! The sentences of the three steps.
+//! The sentences after writes and faults.
 
 use crate::raft_election::Failover;
 

@@ -218,6 +218,8 @@ fn mistake(model: &RaftLog, layout: &Layout) -> Option<Label> {
         Mistake::NoCheck => "Mistake: no check of the preceding entry",
         Mistake::Truncate => "Mistake: every append truncates the log",
         Mistake::OldTerm => "Mistake: an old term’s copies are counted",
+        Mistake::KeepConflict => "Mistake: a conflicting entry is kept",
+        Mistake::BlindVote => "Mistake: votes without comparing logs",
     };
     let at = Place::new(layout.canvas.pick(12.0, 6.0), layout.canvas.height - LINE / 2.0 - 1.0);
     Some(label(at, text).start().bold().colour(Colour::Lost))

@@ -77,7 +77,8 @@ fn znode(state: &State, broker: u8) -> Option<u32> {
 pub(super) fn cluster(model: Coordination) -> Coordination {
     Coordination {
         brokers: BROKERS,
-        named: true,
+        // A restarted broker must find its persistent znode again.
+        named: model.named || !model.ephemeral,
         partitions: 0,
         crash_after: 0,
         back_after: 0,

@@ -1,21 +1,17 @@
-//! The three steps of *Play*: add brokers, crash the controller, and ask whether a successor always comes.
+//! The first two steps of *Play*: add brokers, and crash the controller.
 
 use super::{BROKERS, Change, Joining, znode};
 use crate::zookeeper::messages::Action;
 use crate::zookeeper::model::{Coordination, State};
 use kernel::{Machine, NodeStatus, Tone};
-use lab_kit::play::{Outcome, Play, Script, Switch, frame};
+use lab_kit::play::{Outcome, Play, Script, frame};
 
 pub const PLAY: Play = Play {
     preset: "join",
     script: Some("line"),
     param: "watch",
-    by_hand_params: &["watch", "timeout", "ephemeral", "pause"],
+    by_hand_params: &["watch", "timeout", "ephemeral", "named", "pause"],
     buttons: &["join"],
-    switch: Some(Switch {
-        param: "ephemeral",
-        values: [(1, "Ephemeral znodes"), (0, "Persistent znodes")],
-    }),
     outcome,
     refusal,
     fault,
@@ -131,9 +127,7 @@ fn crashed(model: &Coordination, state: &State, joining: &Joining, broker: u8) -
         (Some(next), _) => format!("A watch woke broker {next}, which is the new controller."),
         (None, _) => control,
     };
-    format!(
-        "Broker {broker} crashed. Its session expired, so ZooKeeper deleted its ephemeral {znode}. {rest}"
-    )
+    format!("Broker {broker} crashed, and its {znode} has left the line. {rest}")
 }
 
 fn paused(model: &Coordination, state: &State, joining: &Joining, broker: u8) -> String {

@@ -19,7 +19,11 @@ fn the_first_broker_leads_and_the_others_watch() {
 #[test]
 fn only_an_ephemeral_znode_makes_way_for_the_next_broker() {
     let actions = ["join", "join", "join", "crash 1"];
-    says("", &actions, "ephemeral znode #1. A watch woke broker 2, which is the new controller");
+    says(
+        "",
+        &actions,
+        "znode #1 has left the line. A watch woke broker 2, which is the new controller",
+    );
     says("&watch=first", &actions, "Watches woke 2 brokers");
     says("&ephemeral=off", &actions, "There is no controller");
 }

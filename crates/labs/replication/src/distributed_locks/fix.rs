@@ -1,0 +1,55 @@
+//! The choices of *Fix it*, and the search that judges them.
+
+use super::properties::ONCE;
+use lab_kit::fix::Explanation::{Costs, Violates};
+use lab_kit::fix::{Choice, FixSpec, Form, Judge, Proof};
+
+pub(super) const FIX: FixSpec = FixSpec {
+    form: Form::Repair,
+    choices: &[
+        Choice::new(
+            "Take the lock on three servers",
+            "lock=redlock&servers=3",
+            Violates(
+                ONCE,
+                "Redlock’s keys expire too. Buyer A loses a key, so B gets a majority while A still acts as the \
+                 holder. Both read that the seat is free, and both write.",
+            ),
+        ),
+        Choice::new(
+            "Reject a write with an old token",
+            "guard=token-on-write",
+            Violates(
+                ONCE,
+                "The lock expires, and both buyers read that the seat is free before either writes. Their writes \
+                 then arrive in token order, so both pass.",
+            ),
+        )
+        .in_code(2),
+        Choice::new(
+            "Let the lock last for a whole minute",
+            "lifetime=60",
+            Violates(
+                ONCE,
+                "A pause or a slow request can outlast any TTL. The lock then expires, both buyers read that the \
+                 seat is free, and both write.",
+            ),
+        ),
+        Choice::new(
+            "Write only if the seat is still free",
+            "guard=only-if-free",
+            Costs(
+                "The database checks and sells in one step, so it does not matter which buyer holds the lock. The \
+                 cost: the late buyer has already paid, and needs a refund.",
+            ),
+        ),
+    ],
+    judge: Judge::Proof(Proof {
+        question: "Can a seat be sold twice?",
+        harm: ONCE,
+        scene: "seats=1",
+        system: "two buyers and one seat",
+        budgets: "pauses=1&crashes=1",
+        ..Proof::NONE
+    }),
+};
