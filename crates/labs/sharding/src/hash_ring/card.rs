@@ -58,6 +58,10 @@ kernel::params! {
         /// ring, as other names would.
         minor points: u32 = 0, Range::Choice(&["names", "seed"]), "ring points from",
             labels: &["the shards’ names", "the seed"];
+        /// Where a key’s replicas go. The walk around the ring can skip shards and zones that already hold the key.
+        /// Taking the next points, whoever owns them, is a mistake.
+        minor replicas_on: bool = 0, Range::Choice(&["next-shards", "next-points"]), "replicas go to",
+            labels: &["the next shards", "the next points"];
     }
 }
 
@@ -91,6 +95,7 @@ impl Lab for HashRing {
         presets: presets::PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: story::GUIDE,
         practice: story::PRACTICE,
         questions: super::questions::QUESTIONS,
@@ -112,12 +117,20 @@ impl Lab for HashRing {
             Some(members) => members,
             None => setup.members().map_err(|error| error.to_string())?,
         };
-        Ok(HashRing { is_seeded: is_seeded(params), ..setup.model(keys, members)? })
+        let replicates_to_points = Values::try_read(params)?.replicas_on;
+        Ok(HashRing {
+            is_seeded: is_seeded(params),
+            replicates_to_points,
+            ..setup.model(keys, members)?
+        })
     }
 
     fn concerns(&self, law: &str) -> bool {
         match law {
-            properties::APART | properties::REPLICATED | properties::FAILOVER => self.replicas > 1,
+            properties::APART | properties::REPLICATED => {
+                self.replicas > 1 && !self.replicates_to_points
+            }
+            properties::FAILOVER => self.replicas > 1,
             properties::WHEN_REWEIGHTED | properties::REWEIGHTED => {
                 self.places.kind().takes_weights()
             }
@@ -217,6 +230,7 @@ impl Setup {
             lookups_per_second: self.lookups_per_second,
             places: Rc::new(places.map_err(|error| error.to_string())?),
             is_seeded: false,
+            replicates_to_points: false,
             first,
             spreads: Rc::new(OnceCell::new()),
             examples: Rc::default(),

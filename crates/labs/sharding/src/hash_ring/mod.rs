@@ -40,6 +40,7 @@ pub mod comparison;
 mod coverage;
 mod examples;
 pub mod export;
+mod fix;
 mod formulas;
 mod metrics;
 mod play;

@@ -2,6 +2,7 @@
 
 use std::cell::OnceCell;
 use std::hash::{Hash, Hasher};
+use std::ops::ControlFlow;
 use std::rc::Rc;
 
 use kernel::{
@@ -55,6 +56,8 @@ pub struct HashRing {
     pub lookups_per_second: u32,
     /// Whether the points of the ring come from the seed.
     pub(super) is_seeded: bool,
+    /// Whether replicas go to the next points, even if those belong to one shard or zone.
+    pub(super) replicates_to_points: bool,
     pub(super) first: Cluster,
     pub(super) places: Rc<Places>,
     pub(super) spreads: Rc<OnceCell<Result<Vec<SpreadRow>, PlacementError>>>,
@@ -224,7 +227,19 @@ impl HashRing {
     pub fn preference(&self, state: &State, key: &Key) -> Vec<NodeId> {
         let mut list = Vec::new();
         let digest = self.digest(state, key);
-        self.placed(state).strategy.preference(digest, self.replicas, &mut list);
+        let strategy = &self.placed(state).strategy;
+        if !self.replicates_to_points {
+            strategy.preference(digest, self.replicas, &mut list);
+            return list;
+        }
+        let mut points = 0;
+        strategy.candidates(digest, &mut |owner| {
+            if !list.contains(&owner) {
+                list.push(owner);
+            }
+            points += 1;
+            if points < self.replicas { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
+        });
         list
     }
 

@@ -1,4 +1,4 @@
-//! The three steps of *Play*: look up a key, crash its shard, and ask whether a crash can make a lookup fail.
+//! The first steps of *Play*: look up a key, and crash its shard. The choices that follow are in `fix.rs`.
 
 use super::action::{Action, Refused, SHARDS_MAX, TYPED_KEY_BYTES_MAX};
 use super::members::NodeId;
@@ -239,5 +239,18 @@ mod tests {
         let entry = entry::<HashRing>();
         let fault = entry.fault_with(entry.run("by-hand").unwrap().machine(), Some("Zoë"));
         assert_eq!(fault.unwrap().label, "Crash the shard that holds “Zoë”");
+    }
+
+    #[test]
+    fn the_next_points_can_belong_to_one_shard() {
+        let holders = |replicas_on: &str| {
+            let scene = format!("by-hand&virtual-nodes=30&replicas=2&replicas-on={replicas_on}");
+            let run = entry::<HashRing>().run(&scene).unwrap();
+            let frame = frame::<HashRing>(run.machine()).unwrap();
+            let count = |nth| frame.model.preference(frame.state, &Key::Nth(nth)).len();
+            ((0..100).map(count).min(), (0..100).map(count).max())
+        };
+        assert_eq!(holders("next-shards"), (Some(2), Some(2)));
+        assert_eq!(holders("next-points"), (Some(1), Some(2)));
     }
 }

@@ -38,6 +38,7 @@ mod worker;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod formulas;
 mod grids;
 mod metrics;

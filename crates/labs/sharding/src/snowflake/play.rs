@@ -1,13 +1,14 @@
-//! The three steps of *Play*: make an id, give two workers one worker id, and ask what else can repeat an id.
+//! The first steps of *Play*: make an id, and set a clock back. The choices that follow are in `fix.rs`.
 
 use super::action::Action;
 use super::fact::{ClockChange, Fact, IssuedId};
 use super::model::{Snowflake, State};
+use super::rule::Policy;
 use super::words::{self, letter, ms, worker};
 use super::worker::{Stall, Worker};
 use kernel::{Frame, Machine, Span, Tone};
 use lab_kit::measure::numbers::{counted, list};
-use lab_kit::play::{LabLink, Outcome, Play, Script, facts, frame};
+use lab_kit::play::{LabLink, Naive, Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
     preset: "by-hand",
@@ -18,7 +19,11 @@ pub const PLAY: Play = Play {
     outcome,
     refusal,
     fault,
-    repair: "restart:|thaw:|number:|sync:",
+    naive: Some(Naive {
+        change: "policy=reset",
+        note: "On a worker that resets its sequence when its clock goes back.",
+    }),
+    repair: "restart:|thaw:|number:0:0|number:1:1|number:2:2|number:3:3|sync:",
     tested: super::story::TESTED,
     ..Play::NONE
 };
@@ -28,14 +33,24 @@ fn fault(script: &mut Script) -> Option<String> {
         return script.inject(plain_fault);
     }
     script.settle()?;
-    let frame = script.frame::<Snowflake>()?;
-    let mistake @ Action::Number(other, _) = plain_fault(frame.model, frame.state)? else {
-        return None;
-    };
-    for action in [mistake, Action::Ask(0), Action::Ask(other)] {
+    let Frame { model, state, .. } = script.frame::<Snowflake>()?;
+    let Worker { clock, is_up, .. } = &state.workers[0];
+    // A clock that is stopped or behind may be at the limit of its error, and could not go back.
+    let is_late = clock.is_frozen() || clock.error_us(script.machine().now(), model.bound) < 0;
+    let repairs = [
+        (!is_up).then_some(Action::Restart(0)),
+        clock.is_frozen().then_some(Action::Thaw(0)),
+        is_late.then_some(Action::Sync(0)),
+    ];
+    for repair in repairs.into_iter().flatten() {
+        script.act(&repair.to_string())?;
+    }
+    // A reset keeps sequence 0 used, so it takes two ids before one can repeat.
+    let ask = Action::Ask(0);
+    for action in [ask, ask, Action::Jump(0, -1), ask, Action::Jump(0, 1), ask] {
         script.act(&action.to_string())?;
     }
-    Some(format!("Give {} the worker id of A", letter(other)))
+    Some("Set the clock of worker A back for a moment".to_owned())
 }
 
 fn plain_fault(_: &Snowflake, state: &State) -> Option<Action> {
@@ -150,6 +165,30 @@ fn stalled(frame: &Frame<'_, Snowflake>, at: u8, one: &Worker) -> Outcome {
     Outcome::new(Tone::Wait, &text)
 }
 
+/// What became of the request that met a clock which was set back, if that clock was put forward just before this id.
+fn while_behind(frame: &Frame<'_, Snowflake>, made: &IssuedId) -> Option<&'static str> {
+    let latest = frame.recent.iter().next_back()?.step;
+    let earlier = |steps: u64| frame.recent.iter().find(|told| told.step + steps == latest);
+    let jump = |steps| match earlier(steps)?.fact {
+        Fact::Touched { worker, touch: ClockChange::Jumped(by_us), .. }
+            if worker == made.worker =>
+        {
+            Some(by_us)
+        }
+        _ => None,
+    };
+    (jump(3)? < 0 && jump(1)? > 0).then_some(())?;
+    match earlier(2)?.fact {
+        Fact::Refused { .. } if frame.model.policy == Policy::Reset => {
+            Some("refused a request, and reset its sequence")
+        }
+        Fact::Refused { .. } => Some("refused a request"),
+        Fact::Stalled { why: Stall::Behind, .. } => Some("let a request wait"),
+        Fact::Made(ref it) if it.ahead_us > it.error_us => Some("counted on from its last id"),
+        _ => None,
+    }
+}
+
 fn of_id(frame: &Frame<'_, Snowflake>, made: &IssuedId) -> Outcome {
     let (maker, IssuedId { id, parts, .. }) = (worker(made.worker), made);
     let (number, sequence) = (parts.worker, parts.sequence);
@@ -177,6 +216,13 @@ fn of_id(frame: &Frame<'_, Snowflake>, made: &IssuedId) -> Outcome {
                 list(&same_id_workers)
             ),
         ),
+        Some(_) if let Some(did) = while_behind(frame, made) => (
+            Tone::Lost,
+            format!(
+                "{maker} made the id {id} a second time. While its clock was behind, it {did}. Then the clock \
+                 reached the same {tick} again."
+            ),
+        ),
         Some(_) => (
             Tone::Lost,
             format!("{maker} made the id {id} a second time: it reused a {tick} of its clock."),
@@ -186,6 +232,10 @@ fn of_id(frame: &Frame<'_, Snowflake>, made: &IssuedId) -> Outcome {
             format!(
                 "{maker} made {id}, which is smaller than an id that it had made before: its clock went back."
             ),
+        ),
+        None if !is_shared && let Some(did) = while_behind(frame, made) => (
+            Tone::Ok,
+            format!("{maker} made a new id, {id}. While its clock was behind, it {did}."),
         ),
         None if made.waited > Span::ZERO => {
             let why = match one.past.0.cause {
@@ -331,8 +381,23 @@ mod tests {
 
     #[test]
     fn a_shared_worker_id_can_be_taken_back() {
-        assert_eq!(repair(&slowly("", &["break"]).0).unwrap(), "number:1:1");
-        assert_eq!(repair(&slowly("", &["break", "number:1:1"]).0), None);
+        let menu = entry::<Snowflake>().menu(slowly("", &["ask:0"]).0.machine());
+        assert!(menu.iter().any(|offer| offer.text == "number:1:0"));
+        assert_eq!(repair(&slowly("", &["number:1:0"]).0).unwrap(), "number:1:1");
+        assert_eq!(repair(&slowly("", &["number:0:1"]).0).unwrap(), "number:0:0");
+        assert_eq!(repair(&slowly("", &["number:1:0", "number:1:1"]).0), None);
+    }
+
+    #[test]
+    fn the_fault_repeats_an_id_only_after_a_reset() {
+        for before in ["ask:0", "ask:1", "burst:5000", "crash:0", "freeze:0", "break"] {
+            let (run, text) = slowly("&policy=reset", &[before, "break"]);
+            assert!(text.contains("and reset its sequence") && !holds(&run), "{before}: {text}");
+            for policy in ["refuse", "wait", "borrow"] {
+                let (run, text) = slowly(&format!("&policy={policy}"), &[before, "break"]);
+                assert!(text.contains("made a new id") && holds(&run), "{before}: {text}");
+            }
+        }
     }
 
     #[test]

@@ -23,15 +23,14 @@ pub(super) fn menu(state: &State, out: &mut Vec<Action>) {
     }
 }
 
-/// The requests that the user can send when there are no simulated clients, and the repair of a shared worker id.
+/// The requests that the user can send when there are no simulated clients, and a shared worker id or its repair.
 pub(super) fn by_hand(model: &Snowflake, state: &State, out: &mut Vec<Action>) {
     let requests = [Action::Ask(0), Action::Burst(BURST), Action::Ask(1)];
     out.extend(requests.iter().filter(|it| model.is_by_hand() && accepts(model, state, it)));
-    let holders = |number| state.workers.iter().filter(|it| it.number == number).count();
-    let free = (0..model.workers).find(|number| holders(*number) == 0);
-    let sharer = state.workers.iter().rposition(|worker| holders(worker.number) > 1);
-    let repair = sharer.zip(free).filter(|_| model.is_by_hand());
-    out.extend(repair.map(|(at, number)| Action::Number(at as u8, number)));
+    if model.is_by_hand() && model.workers > 1 {
+        let stray = (0..).zip(&state.workers).find(|(at, worker)| worker.number != *at);
+        out.push(stray.map_or(Action::Number(1, 0), |(at, _)| Action::Number(at, at)));
+    }
 }
 
 /// Whether this can be done now.
