@@ -30,6 +30,20 @@ impl Reading {
     pub fn can_go_on(&self) -> bool {
         !self.is_over && self.pages.len() < PAGES_MAX
     }
+
+    /// How many posts its authors have written since its first page was requested, without those that it has shown.
+    pub fn new_posts(&self, state: &State) -> usize {
+        let is_known = |number| self.stood.contains(&number) || self.has_shown(number);
+        state
+            .live_posts()
+            .filter(|post| self.users.has(post.author) && !is_known(post.number))
+            .count()
+    }
+
+    /// Whether the post of this number was on one of its pages.
+    fn has_shown(&self, number: u32) -> bool {
+        self.rows.iter().any(|row| row.number == number)
+    }
 }
 
 impl Blog {
@@ -48,7 +62,7 @@ impl Blog {
         };
         let start = match self.paging {
             Paging::Cursor => Start::Cursor(None),
-            Paging::Offset => Start::Offset(0),
+            Paging::Offset | Paging::FilteredOffset | Paging::AdjustedOffset => Start::Offset(0),
         };
         self.request_page(state, reader, PageQuery { scope, users, nth: 0, start, goes_on }, cx);
     }
@@ -65,6 +79,13 @@ impl Blog {
         let start = match self.paging {
             Paging::Cursor => Start::Cursor(reading.rows.last().map(|post| post.id)),
             Paging::Offset => Start::Offset(reading.rows.len() as u32),
+            Paging::FilteredOffset => {
+                Start::Offset(reading.pages.len() as u32 * u32::from(self.rows))
+            }
+            // The count is taken to be instant and exact.
+            Paging::AdjustedOffset => {
+                Start::Offset((reading.rows.len() + reading.new_posts(state)) as u32)
+            }
         };
         let (scope, users, nth) = (reading.scope, reading.users, reading.pages.len() as u8);
         self.request_page(state, reader, PageQuery { scope, users, nth, start, goes_on }, cx);
@@ -174,7 +195,14 @@ impl Blog {
     fn finish_page(&self, state: &mut State, reader: User, cx: &mut Cx<'_, Blog>) {
         let Some(ask) = state.account_mut(reader).ask.take() else { return };
         let lists: Vec<&[Post]> = ask.found.iter().map(Vec::as_slice).collect();
-        let (rows, _) = timeline::page(&lists, ask.start, self.rows.into());
+        let (mut rows, _) = timeline::page(&lists, ask.start, self.rows.into());
+        let is_last = rows.len() < usize::from(self.rows);
+        if self.paging == Paging::FilteredOffset
+            && ask.nth > 0
+            && let Some(reading) = &state.account(reader).reading
+        {
+            rows.retain(|row| !reading.has_shown(row.number));
+        }
         let mut took = Span::ZERO;
         cx.record(|now| took = now.since(ask.since.0));
         let mut page = Page {
@@ -191,7 +219,7 @@ impl Blog {
             skipped: Vec::new(),
             took,
         };
-        checker::check_page(self, state, &ask, &mut page);
+        checker::check_page(state, &ask, &mut page, is_last);
         cx.tell(Fact::Read(Rc::new(page)));
         let reading = state.account(reader).reading.as_ref();
         let wants_more = ask.goes_on && ask.nth + 1 < self.pages;

@@ -26,6 +26,7 @@ impl Lab for Blog {
         presets: presets::PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: story::GUIDE,
         practice: story::PRACTICE,
         questions: super::questions::QUESTIONS,

@@ -2,13 +2,12 @@
 //! page repeated, and has paging skipped a post?
 
 use super::fact::Page;
-use super::model::Blog;
 use super::state::{PageRequest, Post, Reading, State};
 use super::timeline::Start;
+use kernel::Aside;
 
-/// Checks a page, and appends it to its reader's history.
-pub(super) fn check_page(blog: &Blog, state: &mut State, ask: &PageRequest, page: &mut Page) {
-    let is_last = page.rows.len() < usize::from(blog.rows);
+/// Checks a page, and appends it to its reader's history. It is the last if the shards had too few rows to fill it.
+pub(super) fn check_page(state: &mut State, ask: &PageRequest, page: &mut Page, is_last: bool) {
     let oldest = page.rows.last().map(|post| post.id);
     // A post with a smaller id than the last row belongs on a later page.
     let reaches = |post: &Post| is_last || oldest.is_some_and(|oldest| post.id >= oldest);
@@ -18,6 +17,7 @@ pub(super) fn check_page(blog: &Blog, state: &mut State, ask: &PageRequest, page
         users: ask.users,
         rows: Vec::new(),
         pages: Vec::new(),
+        starts: Aside(Vec::new()),
         stood: ask.stood.clone(),
         silent: page.silent,
         missing: Vec::new(),
@@ -59,6 +59,7 @@ pub(super) fn check_page(blog: &Blog, state: &mut State, ask: &PageRequest, page
     reading.skipped.extend(page.skipped.iter().map(|post| post.number));
     reading.rows.extend(&page.rows);
     reading.pages.push(page.rows.len() as u8);
+    reading.starts.0.push(page.start);
     reading.is_over = is_last && is_complete;
     let tally = &mut state.tally.0;
     tally.pages += 1;

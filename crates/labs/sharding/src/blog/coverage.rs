@@ -22,6 +22,17 @@ pub(super) const COVERAGE: Coverage = Coverage {
         .needs("first-posts=3"),
         Mistake::new("paging=offset", "cursor", "The next page skips a number of rows."),
         Mistake::new(
+            "paging=filtered-offset",
+            "cursor",
+            "The next page skips a number of rows, and leaves out those that were seen.",
+        )
+        .with_budgets("posts=0&deletions=1&changes=0"),
+        Mistake::new(
+            "paging=adjusted-offset",
+            "cursor",
+            "The next page skips the rows that were read, and as many more as there are new posts.",
+        ),
+        Mistake::new(
             "moving=switch-first",
             "copy-first",
             "The directory changes before the posts are copied.",
@@ -29,6 +40,9 @@ pub(super) const COVERAGE: Coverage = Coverage {
         Mistake::new("floor=off", "on", "A user’s last id does not move to the new shard.")
             .needs("skew=6"),
     ],
-    preset_budgets: &[PresetBudgets { preset: "collision", budgets: "posts=2" }],
+    preset_budgets: &[
+        PresetBudgets { preset: "collision", budgets: "posts=2" },
+        PresetBudgets { preset: "write-and-page", budgets: "changes=0" },
+    ],
     ..Coverage::NONE
 };

@@ -41,6 +41,7 @@ mod user_actions;
 mod card;
 mod coverage;
 mod export;
+mod fix;
 mod formulas;
 mod grids;
 mod inspect;

@@ -107,6 +107,10 @@ kernel::choices! {
         Cursor = "cursor",
         /// Everything but the first so many rows.
         Offset = "offset",
+        /// By offset, and the rows that the reader has already seen are left out.
+        FilteredOffset = "filtered-offset",
+        /// By an offset that is raised by the number of posts that were written since the first page.
+        AdjustedOffset = "adjusted-offset",
     }
 }
 

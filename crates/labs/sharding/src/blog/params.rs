@@ -22,8 +22,10 @@ kernel::params! {
         major keys: u32 = 0, Range::Choice(&["snowflake", "auto-increment", "stride"]), "id scheme",
             labels: &["Snowflake ids", "auto-increment", "count with a stride"];
         /// How the next page is requested: by the id of the last row (cursor), or by the number of
-        /// rows to skip (offset).
-        major paging: Paging = 0, Paging::RANGE, "pagination", labels: &["by cursor", "by offset"];
+        /// rows to skip (offset). The application can also filter out rows that were seen, or add the number of new
+        /// posts to the offset.
+        major paging: Paging = 0, Paging::RANGE, "pagination",
+            labels: &["by cursor", "by offset", "by offset, filtered", "by offset plus new posts"];
         /// Whether a user’s posts are copied before the directory is switched to the new shard, or
         /// after it.
         major moving: Moving = 0, Moving::RANGE, "resharding",

@@ -1,16 +1,19 @@
-//! The three steps of *Play*: write a post, crash its shard, and ask whether a page can lack posts silently.
+//! The first steps of *Play*: write a post, and write one between two pages. The choices that follow are in `fix.rs`.
 
 use super::action::Action;
 use super::fact::{Fact, Page};
 use super::model::Blog;
-use super::state::{Power, Scope, ShardNo, State};
+use super::state::{Power, Scope, ShardNo, State, User};
 use super::words::{self, shard};
 use kernel::{Machine, Tone};
 use lab_kit::measure::numbers::{counted, list};
 use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
+/// The user whose timeline the first step shows.
+const READER: User = 0;
+
 pub const PLAY: Play = Play {
-    preset: "write",
+    preset: "write-and-page",
     param: "keys",
     buttons: &["post 0", "post 1", "home 0"],
     outcome,
@@ -27,19 +30,17 @@ fn fault(script: &mut Script) -> Option<String> {
     }
     script.settle()?;
     let frame = script.frame::<Blog>()?;
-    let author = facts(&frame).find_map(|fact| match fact {
-        Fact::Wrote(user, _) => Some(*user),
-        _ => None,
-    });
-    let users = author.into_iter().chain(frame.state.users());
-    let homes = users
-        .map(|user| (user, frame.state.account(user).home, frame.model.user_name(user).to_owned()));
-    Vec::from_iter(homes).into_iter().find_map(|(user, home, name)| {
-        script.attempt(|it| {
-            it.act(&Action::Crash(home).to_string()).and(it.act(&Action::Home(user).to_string()))
-        })?;
-        Some(format!("Crash the shard with {name}’s posts"))
-    })
+    let author = frame.state.account(READER).follows.iter().next().unwrap_or(READER);
+    let label = match [author, READER].map(|user| frame.model.user_name(user)) {
+        [_, reader] if author == READER => format!("Let {reader} post between two pages"),
+        [author, reader] => format!("Let {author} post while {reader} turns the page"),
+    };
+    for action in [Action::Home(READER), Action::Post(author)] {
+        script.act(&action.to_string())?;
+        script.settle()?;
+    }
+    script.act(&Action::Next(READER).to_string())?;
+    Some(label)
 }
 
 fn plain_fault(_: &Blog, state: &State) -> Option<Action> {
@@ -119,6 +120,12 @@ fn blocks_move(state: &State) -> Option<ShardNo> {
     moves.flat_map(|it| [it.from, it.to]).find(|number| state.shard(*number).power == Power::Down)
 }
 
+/// Whether a post that belongs on these pages was written after the first of them was requested.
+fn has_new_post(state: &State, page: &Page) -> bool {
+    let reading = state.account(page.reader).reading.as_ref();
+    reading.is_some_and(|reading| reading.new_posts(state) > 0)
+}
+
 fn read(blog: &Blog, state: &State, page: &Page) -> Outcome {
     let reader = blog.user_name(page.reader);
     let title = match page.scope {
@@ -150,9 +157,19 @@ fn read(blog: &Blog, state: &State, page: &Page) -> Outcome {
     } else if !page.missing.is_empty() {
         (Tone::Lost, format!("lacks {}, though every shard answered.", posts(page.missing.len())))
     } else if !page.repeated.is_empty() {
-        (Tone::Lost, format!("repeats {} of an earlier page.", posts(page.repeated.len())))
+        let why = match has_new_post(state, page) {
+            true => " A new post arrived between two pages, and pushed every row down.",
+            false => "",
+        };
+        (Tone::Lost, format!("repeats {} of an earlier page.{why}", posts(page.repeated.len())))
     } else if !page.skipped.is_empty() {
         (Tone::Lost, format!("skips {} between two pages.", posts(page.skipped.len())))
+    } else if page.nth > 0 && has_new_post(state, page) {
+        let (rows, nth) = (posts(page.rows.len()), page.nth + 1);
+        let text = format!(
+            "shows {rows} on page {nth}. A new post arrived between two pages, and no row came twice."
+        );
+        (Tone::Ok, text)
     } else {
         let shards = counted(page.shards, "shard");
         (
@@ -194,5 +211,28 @@ mod tests {
         let run = Driver::<Blog>::NEW.play("write&first-posts=2&rows=2&paging=offset", &script);
         let text = outcome(run.machine()).expect("a page was read").text;
         assert_eq!(text, "Ada’s timeline skips 1 post between two pages.");
+    }
+
+    #[test]
+    fn a_post_between_two_pages_repeats_a_row_only_under_a_plain_offset() {
+        for (paging, words) in [
+            ("offset", "repeats 1 post of an earlier page. A new post"),
+            ("cursor", "shows 2 posts on page 2"),
+            ("adjusted-offset", "shows 2 posts on page 2"),
+            ("filtered-offset", "shows 1 post on page 2"),
+        ] {
+            for before in ["post 0", "post 1", "home 0", "break"] {
+                let scene = format!("write-and-page&paging={paging}");
+                let text = lab_kit::presses::sentence::<Blog>(&scene, &[before, "break"]);
+                assert!(text.contains(words), "{paging}, {before}: {text}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_page_that_the_filter_has_shortened_is_not_the_last() {
+        let scene = "write-and-page&paging=filtered-offset";
+        let text = lab_kit::presses::sentence::<Blog>(scene, &["break", "next 0"]);
+        assert!(text.contains("shows 1 post on page 3"), "{text}");
     }
 }

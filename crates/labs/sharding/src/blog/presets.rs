@@ -18,6 +18,10 @@ lab_kit::presets! { super::params::PARAMS;
         "Nothing happens by itself. Write, read, turn pages, add and remove shards; deliver, lose \
          and duplicate messages. Or let the tab Check try every order.",
         &[(1, 0, "home 0")];
+    "write-and-page", "Write a post, pages by offset",
+        "users=3&follows=1&first-posts=2&rows=2&paging=offset&writes=0&reads=0&jitter=0&seed=1",
+        "The author’s name decides the shard, and that shard makes the post’s id. A timeline merges the posts of \
+         several shards by id. Its next page skips as many rows as were read: an offset.";
 
     ["Pages"]
     "busy-offset", "Offset pagination",

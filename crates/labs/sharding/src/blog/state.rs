@@ -167,6 +167,8 @@ pub struct Reading {
     pub rows: Vec<Post>,
     /// How many rows each page had.
     pub pages: Vec<u8>,
+    /// Where each page began, for the picture. Equality and hash ignore it.
+    pub starts: Aside<Vec<Start>>,
     /// The numbers of the posts that existed when the first page was requested.
     pub stood: Vec<u32>,
     /// Which shards did not answer for some page.

@@ -268,6 +268,7 @@ pub(super) const GUIDE: Guide = Guide {
     safeguards: SAFEGUARDS,
     paced: &[
         "write",
+        "write-and-page",
         "at-work",
         "by-hand",
         "offset-repeats",

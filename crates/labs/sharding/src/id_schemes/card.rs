@@ -25,6 +25,7 @@ impl Lab for IdSchemes {
         presets: presets::PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: story::GUIDE,
         practice: story::PRACTICE,
         questions: super::questions::QUESTIONS,

@@ -137,8 +137,9 @@ fn wasted<const SCHEME: usize>(fact: &Fact) -> u64 {
     }
 }
 
-/// What is read off a state: ids and waits of each scheme.
-pub(super) fn figures(state: &State) -> Vec<Figure> {
+/// What is read off a state: ids and waits of each scheme, and how the primary key has done.
+pub(super) fn figures(model: &IdSchemes, state: &State) -> Vec<Figure> {
+    let of_key = state.score(model.primary_key);
     let count = |scheme: Scheme, key, label| {
         let value = Some(state.score(scheme).given as f64);
         Figure { key, label, value, unit: "" }
@@ -160,5 +161,17 @@ pub(super) fn figures(state: &State) -> Vec<Figure> {
         wait(Scheme::Leases, "leases_mean", "mean latency of answered requests, ranges"),
         wait(Scheme::Stride, "stride_mean", "mean latency of answered requests, stride"),
         wait(Scheme::Snowflake, "snowflake_mean", "mean latency of answered requests, Snowflake"),
+        Figure {
+            key: "key_failed",
+            label: "failed requests, primary key",
+            value: Some(of_key.failed as f64),
+            unit: "",
+        },
+        Figure {
+            key: "key_smaller",
+            label: "smaller than the one before, primary key",
+            value: of_key.disorder(),
+            unit: "%",
+        },
     ]
 }

@@ -36,6 +36,7 @@ mod user_actions;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod formulas;
 mod metrics;
 mod play;

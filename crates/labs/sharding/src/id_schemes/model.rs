@@ -69,6 +69,8 @@ pub struct IdSchemes {
     pub repair: Span,
     /// How many secondary indexes the table has.
     pub indexes: u8,
+    /// The scheme whose id a row is stored under.
+    pub primary_key: Scheme,
 }
 
 /// Something that crashes as a whole.
@@ -290,6 +292,7 @@ impl Model for IdSchemes {
     ];
     const MESSAGES: bool = false;
     const METRICS: &'static [Metric<IdSchemes>] = metrics::METRICS;
+    const MEASURED_FIGURES: &'static [&'static str] = &["key_failed", "key_smaller"];
 
     /// Clocks are read, so a search has instants.
     fn search(&self) -> Search {
@@ -419,7 +422,7 @@ impl Model for IdSchemes {
     }
 
     fn figures(&self, state: &State) -> Vec<Figure> {
-        metrics::figures(state)
+        metrics::figures(self, state)
     }
 
     fn nodes(&self, state: &State) -> Vec<String> {

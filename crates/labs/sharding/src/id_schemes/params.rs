@@ -1,6 +1,7 @@
 //! Every scalar parameter, once.
 
 use super::model::IdSchemes;
+use super::scheme::{SCHEMES, Scheme};
 use kernel::{Param, Range, Span};
 
 /// How many random bits each choice of the parameter leaves; the first is what RFC 9562 has.
@@ -44,6 +45,10 @@ kernel::params! {
         /// After how long a fault is repaired by itself. With 0 it never is.
         minor repair: Span = 4_000, Range::Linear(0, 20_000), "repair", "ms",
             zero: "no automatic repair";
+        /// The scheme whose id a row is stored under. The other five still answer each request, for comparison.
+        minor primary_key: u32 = 0,
+            Range::Choice(&["counter", "leases", "stride", "uuid-v4", "uuid-v7", "snowflake"]), "primary key from",
+            labels: &["central counter", "leased ranges", "stride by shard", "UUIDv4", "UUIDv7", "Snowflake"];
     }
 }
 
@@ -77,6 +82,7 @@ impl IdSchemes {
             set_back_ms: set.set_back,
             time_out: set.time_out,
             repair: set.repair,
+            primary_key: Scheme::ALL[(set.primary_key as usize).min(SCHEMES - 1)],
             random_bits: RANDOM_BITS.get(set.random_bits as usize).copied().flatten(),
         })
     }

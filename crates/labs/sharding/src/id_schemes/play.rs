@@ -1,4 +1,4 @@
-//! The three steps of *Play*: get an id, crash the central server, and ask whether a crash can repeat a number.
+//! The first steps of *Play*: get an id, and crash the central server. The choices that follow are in `fix.rs`.
 
 use super::model::{Action, Anomaly, Fact, Given, IdSchemes, Node};
 use super::scheme::Scheme;
@@ -21,7 +21,7 @@ pub const PLAY: Play = Play {
     ..Play::NONE
 };
 
-/// The central server crashes first, and then the shard of the next row. The writer is one that has leased numbers.
+/// The central server crashes first, and then the shard of the next row. The writer has leased numbers by then.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
@@ -29,10 +29,14 @@ fn fault(script: &mut Script) -> Option<String> {
     script.settle()?;
     let state = script.frame::<IdSchemes>()?.state;
     let up = || (0..).zip(&state.writers).filter(|(_, it)| it.is_up);
-    let (writer, _) = up().find(|(_, it)| it.stock.left() > 0).or_else(|| up().next())?;
+    let (writer, of) = up().find(|(_, it)| it.stock.left() > 0).or_else(|| up().next())?;
     let request = words::write(&Action::Request(writer));
     let crash = |node| words::write(&Action::Break(Anomaly::Down(node)));
     if state.is_centre_up {
+        if of.stock.left() == 0 {
+            script.act(&request)?;
+            script.settle()?;
+        }
         script.act(&crash(Node::Centre))?;
         script.act(&request)?;
         return Some("Crash the central server".to_owned());
@@ -88,7 +92,7 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
         (Fact::Broke(_) | Fact::Mended(_) | Fact::ShardAdded(..), _) | (_, None) => {
             return Some(Outcome::of_change(&words::say(newest), "Get an id."));
         }
-        (_, Some(request)) => request.outcome(frame.state),
+        (_, Some(request)) => request.outcome(frame.model.primary_key, frame.state),
     };
     Some(of_request.marking(format!("request {number}")))
 }
@@ -137,7 +141,7 @@ impl Request {
         self.given.iter().find(|it| it.scheme == scheme)
     }
 
-    fn outcome(&self, state: &State) -> Outcome {
+    fn outcome(&self, primary_key: Scheme, state: &State) -> Outcome {
         let (number, writer) = (state.asked, self.writer + 1);
         if let Some(Given { scheme, id, .. }) = self.given.iter().find(|it| it.is_again) {
             let (id, name) = (id.short(*scheme), names([*scheme].into_iter()));
@@ -147,7 +151,7 @@ impl Request {
             return Outcome::new(Tone::Lost, &text);
         }
         let Some(counter) = self.given(Scheme::Counter).filter(|_| self.failed.is_empty()) else {
-            return Outcome::new(Tone::Lost, &self.failure(state));
+            return self.failure(primary_key, state);
         };
         let took = |given: &Given| duration(given.waited.as_secs_f64());
         let contrast = match (self.given(Scheme::Snowflake), self.given(Scheme::Leases)) {
@@ -169,7 +173,7 @@ impl Request {
         Outcome::new(Tone::Ok, &text)
     }
 
-    fn failure(&self, state: &State) -> String {
+    fn failure(&self, primary_key: Scheme, state: &State) -> Outcome {
         let (number, writer) = (state.asked, self.writer + 1);
         let lacks = |scheme| self.failed.contains(&scheme);
         let is_centre = !state.is_centre_up && (lacks(Scheme::Counter) || lacks(Scheme::Leases));
@@ -182,22 +186,21 @@ impl Request {
             (_, _, true) => "a shard is down".to_owned(),
             _ => "the timeout expired first".to_owned(),
         };
-        let rest = match self.failed[..] {
-            [Scheme::Counter] if is_centre => {
+        let (failed, source) =
+            (names(self.failed.iter().copied()), names([primary_key].into_iter()));
+        let (tone, row) = match lacks(primary_key) {
+            true => (
+                Tone::Lost,
                 format!(
-                    " Writer {writer} still had leased numbers, and four schemes never need that server."
-                )
-            }
-            [Scheme::Counter, Scheme::Leases] if is_centre => {
-                " The other four schemes never need that server.".to_owned()
-            }
-            _ if lacks(Scheme::Snowflake) => String::new(),
-            _ => " UUIDs and Snowflake ids need no other server.".to_owned(),
+                    "Its row takes the primary key from {source}, so the row cannot be written."
+                ),
+            ),
+            false => (
+                Tone::Wait,
+                format!("But its row takes the primary key from {source}, and got that id."),
+            ),
         };
-        format!(
-            "Request {number} got no id from {}: {why}.{rest}",
-            names(self.failed.iter().copied())
-        )
+        Outcome::new(tone, &format!("Request {number} got no id from {failed}: {why}. {row}"))
     }
 }
 
@@ -219,17 +222,24 @@ mod tests {
 
     #[test]
     fn only_a_range_that_was_leased_before_outlasts_the_crash() {
+        let scene = "by-hand&primary-key=leases";
+        for presses in [&["break"][..], &["request 2", "break"]] {
+            assert!(said(scene, presses).ends_with("from the leased ranges, and got that id."));
+        }
+        assert!(said(scene, &["crash centre", "request 1"]).ends_with("cannot be written."));
+    }
+
+    #[test]
+    fn a_row_is_lost_only_with_the_id_of_its_primary_key() {
         assert!(
-            said("by-hand", &["request 2", "break"]).contains("Writer 2 still had leased numbers")
+            said("by-hand", &["break"]).ends_with("the counter, so the row cannot be written.")
         );
-        assert!(
-            said("by-hand", &["break"]).contains("no id from the counter and the leased ranges")
-        );
+        assert!(said("by-hand&primary-key=snowflake", &["break"]).contains("Snowflake, and got"));
     }
 
     #[test]
     fn a_repair_does_not_hide_the_failure() {
-        assert!(said("by-hand&repair=4000", &["break"]).starts_with("Request 1 got no id"));
+        assert!(said("by-hand&repair=4000", &["break"]).starts_with("Request 2 got no id"));
         assert!(said("by-hand&repair=500", &["break"]).ends_with("restart of the central server."));
         assert!(said("by-hand&repair=500", &["crash centre"]).contains("crashed. Since then"));
     }

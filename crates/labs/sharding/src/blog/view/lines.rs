@@ -4,7 +4,6 @@
 use super::read::{is_out_of_order, post};
 use super::shown::{Line, Mark, Reading};
 use crate::blog::Blog;
-use crate::blog::model::Paging;
 use crate::blog::small_set::SmallSet;
 use crate::blog::state::{self, Account, PageRequest, Scope, State, User};
 use crate::blog::timeline::{self, Start};
@@ -38,7 +37,7 @@ pub fn reading(blog: &Blog, state: &State, reader: User, same: &[u32]) -> Readin
     let is_new = account.ask.as_ref().is_some_and(|ask| ask.nth == 0);
     if let Some(read) = read.filter(|_| !is_new) {
         drafts.extend(newer(state, account, read).map(|post| Draft::Post(post, Mark::Newer)));
-        pages(blog, state, read, same, &mut drafts);
+        pages(state, read, same, &mut drafts);
     }
     if let Some(ask) = &account.ask {
         coming(blog, ask, &mut drafts);
@@ -102,16 +101,12 @@ fn named(shards: SmallSet) -> String {
 }
 
 /// The pages that were read, and what is not on them.
-fn pages(blog: &Blog, state: &State, read: &state::Reading, same: &[u32], drafts: &mut Vec<Draft>) {
+fn pages(state: &State, read: &state::Reading, same: &[u32], drafts: &mut Vec<Draft>) {
     let mut absent = absent(state, read);
     let mut rows = (0_usize..).zip(&read.rows).peekable();
     let mut begin = 0_usize;
-    for (nth, count) in read.pages.iter().enumerate() {
-        let start = match blog.paging {
-            Paging::Cursor => Start::Cursor(begin.checked_sub(1).map(|last| read.rows[last].id)),
-            Paging::Offset => Start::Offset(begin as u32),
-        };
-        drafts.push(Draft::Page(nth, start));
+    for (nth, (count, start)) in read.pages.iter().zip(&read.starts.0).enumerate() {
+        drafts.push(Draft::Page(nth, *start));
         begin += usize::from(*count);
         while let Some((place, row)) = rows.next_if(|(place, _)| *place < begin) {
             absent.retain(|(ghost, mark)| {
