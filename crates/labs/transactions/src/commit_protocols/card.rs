@@ -1,6 +1,6 @@
 //! What the page and the command line offer of the lab: its card, and how parameters make a model.
 
-use super::model::{CommitRace, State};
+use super::model::{CommitRace, State, Yours};
 use super::score::Score;
 use super::{lesson, metrics, params, presets, properties};
 use kernel::sweep::Length;
@@ -23,6 +23,7 @@ impl Lab for CommitRace {
         presets: presets::PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: super::story::GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,
@@ -46,6 +47,11 @@ impl Lab for CommitRace {
         Ok(CommitRace::of(params))
     }
 
+    fn concerns(&self, law: &str) -> bool {
+        self.yours != Yours::None
+            || ![properties::YOURS_GOES_ON, properties::YOURS_IS_WHOLE].contains(&law)
+    }
+
     fn warning(&self, state: &State, law: &str) -> Option<String> {
         match law {
             properties::TWO_IS_WHOLE => crate::shop::blocked(&state.two.state),
@@ -53,6 +59,7 @@ impl Lab for CommitRace {
                 crate::three_phase_commit::blocked(&self.three, &state.three.state)
             }
             properties::SAGA_IS_WHOLE => crate::saga::held_up(&self.saga, &state.saga.state),
+            properties::YOURS_GOES_ON => properties::hanging(self, state),
             _ => None,
         }
     }

@@ -15,7 +15,7 @@
 //! once would prove no more.
 //!
 //! Read the algorithm first: `params.rs`, `racer.rs`, `model.rs` and `properties.rs`. The teaching builds on it:
-//! `card.rs`, `presets.rs`, `play.rs`, `story.rs`, `questions.rs`, `lesson.md` and `view/`.
+//! `card.rs`, `presets.rs`, `play.rs`, `fix.rs`, `story.rs`, `questions.rs`, `lesson.md` and `view/`.
 
 // The algorithm.
 mod model;
@@ -25,6 +25,7 @@ mod racer;
 
 // The teaching.
 mod card;
+mod fix;
 mod metrics;
 mod play;
 mod presets;

@@ -24,6 +24,22 @@ pub struct CommitRace {
     pub three: Cluster<ThreePhase>,
     /// Under a saga.
     pub saga: Cluster<Sagas>,
+    /// The shop that the user has picked. Only properties and sentences depend on it.
+    pub yours: Yours,
+}
+
+kernel::choices! {
+    /// The shop that the user has picked.
+    pub enum Yours {
+        /// None.
+        None = "none",
+        /// That under two-phase commit.
+        Two = "two-phase",
+        /// That under three-phase commit.
+        Three = "three-phase",
+        /// That under a saga.
+        Saga = "saga",
+    }
 }
 
 /// One shop.

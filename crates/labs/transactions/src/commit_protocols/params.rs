@@ -1,6 +1,6 @@
 //! The lab's parameters, each once for all three protocols.
 
-use super::model::CommitRace;
+use super::model::{CommitRace, Yours};
 use crate::cluster::{Cluster, Environment, params::GROUND};
 use crate::saga::rules::{Mistake as SagaMistake, Sagas, Style};
 use crate::shop::Shop;
@@ -34,15 +34,30 @@ kernel::params! {
     }
 }
 
+kernel::params! {
+    /// The parameter after those of the shop.
+    struct Last {
+        /// The shop that you judge. Two more properties apply to it. All three shops run as before.
+        minor yours: Yours = 0, Yours::RANGE, "your shop",
+            labels: &["none", "two-phase commit", "three-phase commit", "saga"];
+    }
+}
+
 const OWN: [Param; Own::PARAMS.len()] = *Own::PARAMS.first_chunk().unwrap();
+/// How many parameters configure the three shops.
+const SHARED: usize = OWN.len() + SHOP.len() + GROUND.len();
 
 /// In the order of the link.
-pub(super) const PARAMS: &[Param] =
-    &after::<{ OWN.len() }, { OWN.len() + SHOP.len() + GROUND.len() }>(OWN);
+pub(super) const PARAMS: &[Param] = &{
+    let mut params = [Last::PARAMS[0]; SHARED + 1];
+    params.split_at_mut(SHARED).0.copy_from_slice(&after::<{ OWN.len() }, SHARED>(OWN));
+    params
+};
 
 impl CommitRace {
     /// From the values of [`PARAMS`], in its order.
     pub(super) fn of(values: &[i64]) -> CommitRace {
+        let (values, last) = values.split_at(SHARED);
         let (own, rest) = values.split_at(OWN.len());
         let (shop, ground) = rest.split_at(SHOP.len());
         let (shop, ground) = (Shop::read(shop), Environment::read(ground));
@@ -78,6 +93,7 @@ impl CommitRace {
             two: Cluster { protocol: two, ground },
             three: Cluster { protocol: three, ground },
             saga: Cluster { protocol: saga, ground },
+            yours: Last::read(last).yours,
         }
     }
 }

@@ -1,18 +1,19 @@
-//! The three steps of *Play*: order a dish in all three shops, and crash their coordinators.
+//! The first steps of *Play*: order a dish in all three shops, and crash their coordinators. The choices that follow
+//! are in `fix.rs`.
 
-use super::model::{CommitRace, PerShop, Shop};
+use super::model::{CommitRace, PerShop, Shop, Yours};
 use super::racer::Racer;
 use crate::cluster::{Action, Event, Fact, Period, Power, Protocol, State};
 use crate::shop::outcomes::reached;
-use crate::shop::play::{self, Answer, named, order_until};
+use crate::shop::play::{self, Answer, named, stocked_order_until};
 use crate::shop::{self, COORDINATOR, CustomerFact, Number, Order, served};
 use crate::two_phase_commit::rules::TwoPhase;
-use crate::{saga, three_phase_commit, two_phase_commit};
+use crate::{saga, three_phase_commit};
 use kernel::{Frame, Machine, Model, Tone};
 use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
-    preset: "by-hand",
+    preset: "your-shop",
     script: Some("one-order"),
     param: "detector",
     buttons: &["order ramen", "order tacos"],
@@ -32,7 +33,7 @@ fn fault(script: &mut Script) -> Option<String> {
     script.settle()?;
     let shop = script.frame::<CommitRace>()?.model.two.protocol.shop;
     let all = usize::from(shop.services);
-    order_until::<CommitRace>(script, &shop, |frame| {
+    stocked_order_until::<CommitRace>(script, &shop, |frame| {
         in_doubt(&frame.state.two.state) == all && in_doubt(&frame.state.three.state) == all
     })?;
     script.act("crash 0")?;
@@ -219,7 +220,7 @@ fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     } else if is_over && all.iter().all(|it| it.fate == all[0].fate) {
         alike(&name, &all)
     } else {
-        unlike(&name, &all, state.server(COORDINATOR).power == Power::Down)
+        unlike(&name, &all, frame.model.yours, state.server(COORDINATOR).power == Power::Down)
     };
     if outcome.is_final {
         outcome.text.insert_str(0, &play::further_change(&frame.model.two, shared_facts(&frame)));
@@ -250,15 +251,23 @@ fn alike(name: &str, [two, three, saga]: &[ShopStatus; 3]) -> Outcome {
     Outcome::new(if is_confirmed { Tone::Ok } else { Tone::Wait }, &text)
 }
 
-fn unlike(name: &str, all: &[ShopStatus; 3], is_down: bool) -> Outcome {
+/// Where the user has picked a shop, only that one can be harmed.
+fn unlike(name: &str, all: &[ShopStatus; 3], yours: Yours, is_down: bool) -> Outcome {
     let mut sentences = Vec::from_iter(is_down.then(|| "The coordinators are down.".to_owned()));
-    let yours = ["your ", name].concat();
-    let shops = [("Two-phase commit", &*yours), ("Three-phase commit", "it"), ("The saga", "it")];
-    for ((who, what), shop_status) in shops.iter().zip(all) {
-        let (verb, rest) = shop_status.fate.words();
-        sentences.push(format!("{who} {verb} {what}{rest}."));
+    let order = ["your ", name].concat();
+    let shops = [
+        (Yours::Two, "Two-phase commit", &*order),
+        (Yours::Three, "Three-phase commit", "it"),
+        (Yours::Saga, "The saga", "it"),
+    ];
+    let mut is_harmed = false;
+    for ((shop, who, what), ShopStatus { fate, .. }) in shops.into_iter().zip(all) {
+        let (verb, rest) = fate.words();
+        let mark = if shop == yours { " (your shop)" } else { "" };
+        sentences.push(format!("{who}{mark} {verb} {what}{rest}."));
+        is_harmed |=
+            [Yours::None, shop].contains(&yours) && matches!(fate, Fate::Blocked | Fate::HalfDone);
     }
-    let is_harmed = all.iter().any(|it| matches!(it.fate, Fate::Blocked | Fate::HalfDone));
     Outcome::new(if is_harmed { Tone::Lost } else { Tone::Wait }, &sentences.join(" "))
 }
 
@@ -278,6 +287,22 @@ mod tests {
         says(&presses[..2], crashed);
         says(&["break"], crashed);
         says(&presses, "Three-phase commit aborted it. The saga committed it.");
+    }
+
+    #[test]
+    fn only_the_picked_shop_is_judged_by_whether_its_order_hangs() {
+        use crate::commit_protocols::properties::YOURS_GOES_ON;
+        let entry = lab_kit::testing::entry::<super::CommitRace>();
+        for (scene, hangs) in [
+            ("by-hand", false),
+            ("your-shop", true),
+            ("your-shop&yours=three-phase", false),
+            ("your-shop&yours=saga", true),
+            ("your-shop&yours=saga&style=choreographed", false),
+        ] {
+            let (run, _) = lab_kit::presses::pressed(entry, scene, &["break", "restart 0"]);
+            assert_eq!(run.broken_since(0).contains(&YOURS_GOES_ON), hangs, "{scene}");
+        }
     }
 
     #[test]

@@ -26,4 +26,8 @@ lab_kit::presets! { super::params::PARAMS;
     "by-hand", "Place an order",
         "services=3&at-once=1&order-every=0&refusals=0&back-after=0&patience=1000&seed=3",
         "Order a dish. Three shops get that order, each with another protocol. It needs a dish, a rider and a payment.";
+    "your-shop", "Place an order in your shop",
+        "yours=two-phase&services=3&at-once=1&order-every=0&refusals=0&back-after=0&patience=1000&seed=3",
+        "Order a dish. It needs a rider and a payment too. Three shops get that order, each with another protocol. \
+         Yours is the one with two-phase commit.";
 }

@@ -1,15 +1,19 @@
 //! The laws: what must hold in each shop, and what a run may show.
 
-use super::model::{CommitRace, State};
+use super::model::{CommitRace, Fact, PerShop, State, Yours};
 use super::racer::is_whole;
 use super::score::Score;
-use crate::cluster::Period;
+use crate::cluster::{self, Fact::Restarted, OpenPeriod, Period};
+use crate::saga;
+use crate::shop::{COORDINATOR, Number};
 use kernel::{Holds, Law};
 
 pub(super) const TWO_IS_WHOLE: &str = "Two-phase commit: no order ends half done";
 pub(super) const THREE_IS_WHOLE: &str = "Three-phase commit: no order ends half done";
 pub(super) const SAGA_IS_WHOLE: &str = "Saga: no order ends half done";
 pub(super) const SAGA_UNDOES: &str = "Saga: a dish or rider is gone, then back";
+pub(super) const YOURS_GOES_ON: &str = "Your shop: no order hangs until a restart";
+pub(super) const YOURS_IS_WHOLE: &str = "Your shop: no order ends half done";
 
 pub(super) const LAWS: &[Law<CommitRace>] = &[
     Law::always(TWO_IS_WHOLE, |model: &CommitRace, state: &State, _| {
@@ -29,7 +33,53 @@ pub(super) const LAWS: &[Law<CommitRace>] = &[
         seen(lasting.iter().any(|lasting| lasting.stretch == Period::InDoubt))
     }),
     Law::sometimes(SAGA_UNDOES, |_, state: &State, _| seen(state.saga.score.0.anomalies > 0)),
+    Law::always_told(YOURS_GOES_ON, goes_on),
+    Law::always(YOURS_IS_WHOLE, |model: &CommitRace, state: &State, _| match model.yours {
+        Yours::None => Ok(()),
+        Yours::Two => is_whole(&model.two, &state.two.state),
+        Yours::Three => is_whole(&model.three, &state.three.state),
+        Yours::Saga => is_whole(&model.saga, &state.saga.state),
+    }),
 ];
+
+/// When the coordinator of the user's shop restarts, the services have ended their orders without it.
+fn goes_on(model: &CommitRace, state: &State, facts: &[Fact]) -> Holds {
+    let is_restart = |fact: &Fact| {
+        matches!(
+            (model.yours, fact),
+            (Yours::Two, PerShop::Two(Restarted(COORDINATOR)))
+                | (Yours::Three, PerShop::Three(Restarted(COORDINATOR)))
+                | (Yours::Saga, PerShop::Saga(Restarted(COORDINATOR)))
+        )
+    };
+    match facts.iter().any(is_restart).then(|| unsettled(model, state)).flatten() {
+        Some(number) => Err(format!("order {number} hung until the coordinator restarted").into()),
+        None => Ok(()),
+    }
+}
+
+/// An order that is in doubt or half done in the user's shop.
+fn unsettled(model: &CommitRace, state: &State) -> Option<Number> {
+    let in_doubt = |periods: &[OpenPeriod]| {
+        periods.iter().find(|it| it.stretch == Period::InDoubt).map(|it| it.number)
+    };
+    match model.yours {
+        Yours::None => None,
+        Yours::Two => in_doubt(&state.two.state.lasting.0),
+        Yours::Three => in_doubt(&state.three.state.lasting.0),
+        Yours::Saga => {
+            let mut numbers = state.saga.score.0.orders.iter().map(|(number, _)| *number);
+            numbers.find(|number| saga::is_half_done(&model.saga, &state.saga.state, *number))
+        }
+    }
+}
+
+/// A warning, if an order of the user's shop is in doubt or half done while the coordinator is down.
+pub(super) fn hanging(model: &CommitRace, state: &State) -> Option<String> {
+    let is_down = state.two.state.server(COORDINATOR).power == cluster::Power::Down;
+    let number = unsettled(model, state).filter(|_| is_down)?;
+    Some(format!("Order {number} hangs while the coordinator is down"))
+}
 
 fn seen(is_seen: bool) -> Holds {
     if is_seen { Ok(()) } else { Err("not seen yet".into()) }

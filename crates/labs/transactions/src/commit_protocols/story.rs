@@ -1,12 +1,14 @@
 //! Story, things to try, and challenges.
 
 use super::lesson;
-use super::properties::{SAGA_IS_WHOLE, SAGA_UNDOES, THREE_IS_WHOLE, TWO_IS_WHOLE};
+use super::properties::{
+    SAGA_IS_WHOLE, SAGA_UNDOES, THREE_IS_WHOLE, TWO_IS_WHOLE, YOURS_GOES_ON, YOURS_IS_WHOLE,
+};
 use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Rest, Said, Skip, Tab, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
-use lab_kit::play::Evidence::{Counted, Seen};
+use lab_kit::play::Evidence::{self, Counted, Marked, Seen};
 use lab_kit::play::Tested;
 
 /// A scene with a single order, in which nothing fails or is repaired by itself.
@@ -220,7 +222,13 @@ pub(super) const TESTED: &[Tested] = &[
     Tested { law: TWO_IS_WHOLE, by: &[Counted("two_committed", 1)] },
     Tested { law: THREE_IS_WHOLE, by: &[Counted("three_committed", 1)] },
     Tested { law: SAGA_IS_WHOLE, by: &[Counted("saga_committed", 1), Seen(SAGA_UNDOES)] },
+    Tested { law: YOURS_GOES_ON, by: &[Marked("Coordinator*restart")] },
+    Tested { law: YOURS_IS_WHOLE, by: COMMITTED },
 ];
+
+/// A shop has committed an order.
+const COMMITTED: &[Evidence] =
+    &[Counted("two_committed", 1), Counted("three_committed", 1), Counted("saga_committed", 1)];
 
 pub(super) const PRACTICE: Practice = Practice {
     tries: &["All coordinators crash", "One rider", "Five participants", "A bad network"],
@@ -243,6 +251,6 @@ pub(super) const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
-    paced: &["by-hand", "one-order", "cut-off"],
+    paced: &["by-hand", "your-shop", "one-order", "cut-off"],
     ..lesson::GUIDE
 };

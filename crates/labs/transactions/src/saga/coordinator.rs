@@ -112,6 +112,13 @@ pub(super) fn handle(
                 pursue(rules, progress, coordinator.low_watermark, out);
             }
         }
+        Input::Timer(Timer::LastRetry(number)) => {
+            if let Some(Progress { order, phase: Phase::Undoing(node) }) =
+                coordinator.settled(number)
+            {
+                out.send(node, Message::Undo(order));
+            }
+        }
         Input::Timer(Timer::GiveUp(number)) => give_up(rules, coordinator, number, out),
         Input::Durable(Record::Reached(progress, _)) => {
             let saga = coordinator.saga(progress.order.number);
@@ -222,7 +229,7 @@ fn reach(
     let number = progress.order.number;
     let is_forcing = is_forced && !rules.errs(Mistake::Forgetful);
     coordinator.put(Saga { progress, is_forcing });
-    out.cancel(Timer::Retry(number));
+    rules.cancel_resends(number, out);
     out.cancel(Timer::GiveUp(number));
     let record = Record::Reached(progress, coordinator.low_watermark);
     if is_forcing {
@@ -248,8 +255,8 @@ fn pursue(rules: &Sagas, progress: Progress, low_watermark: Number, out: &mut Ou
         Phase::Doing(_) => {}
         Phase::Undoing(node) => {
             out.send(node, Message::Undo(order));
-            if !rules.errs(Mistake::OneTry) {
-                out.set(Timer::Retry(number));
+            if let Some(timer) = rules.undo_timer(number) {
+                out.set(timer);
             }
         }
         Phase::Ended(outcome) => {

@@ -17,6 +17,13 @@ pub(super) const COVERAGE: Coverage = Coverage {
             "A participant keeps no record of a compensation.",
         ),
         Mistake::new("mistake=forgetful", "none", "The coordinator does not wait for its disk."),
+        Mistake::new("mistake=two-tries", "none", "A compensation is resent only once.")
+            .with_budgets("drops=2"),
+        Mistake::new(
+            "mistake=keyless-undo",
+            "none",
+            "A participant repeats a compensation when it is resent.",
+        ),
     ],
     ..crate::shop::COVERAGE
 };

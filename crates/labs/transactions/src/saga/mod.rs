@@ -22,8 +22,8 @@
 //! 2018, chapter 4.
 //!
 //! Read the algorithm first: `rules.rs`, `protocol.rs`, `journal.rs`, `coordinator.rs`, `participant.rs` and
-//! `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `play.rs`, `story.rs`, `questions.rs`,
-//! `lesson.md` and `view/`.
+//! `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `play.rs`, `fix.rs`, `story.rs`,
+//! `questions.rs`, `lesson.md` and `view/`.
 
 // The algorithm.
 mod coordinator;
@@ -36,6 +36,7 @@ pub(crate) mod rules;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod inspect;
 mod metrics;
 mod play;

@@ -51,15 +51,22 @@ impl ParticipantState {
         }
     }
 
-    fn owes_no_more(&mut self, number: Number, out: &mut Outbox<Sagas>) {
+    fn owes_no_more(&mut self, rules: &Sagas, number: Number, out: &mut Outbox<Sagas>) {
         self.untold.retain(|other| *other != number);
-        out.cancel(Timer::Retry(number));
+        rules.cancel_resends(number, out);
     }
 }
 
 impl ServiceContext<'_> {
     fn is_keyless(&self) -> bool {
         self.rules.errs(Mistake::Keyless)
+    }
+
+    /// Whether the service repeats a compensation that it has done. Where only compensations lack a key, it does so
+    /// once: that shows the harm, and more would make the states of a search infinite.
+    fn undoes_again(&self, number: Number) -> bool {
+        let is_second = self.store.step(number).is_some_and(|step| step.undone == 1);
+        self.is_keyless() || self.rules.errs(Mistake::KeylessUndo) && is_second
     }
 
     /// Whether the service would do a step now, if it has what the step takes.
@@ -123,6 +130,11 @@ pub(super) fn handle(
         Input::Message(from, Message::Undo(order)) => undo(here, participant, from, order, out),
         Input::Message(_, message) => heard(here, participant, message, out),
         Input::Timer(Timer::Retry(number)) => repeat(here, participant, number, out),
+        Input::Timer(Timer::LastRetry(number)) => {
+            if let Some(step) = here.store.step(number) {
+                out.send(here.node - 1, Message::Undo(step.order));
+            }
+        }
         Input::Timer(Timer::Back(number)) => {
             if here.store.is_out(number) && !participant.is_forcing(number) {
                 participant.force(number, None, Record::Back(number), out);
@@ -209,7 +221,7 @@ fn undo(
     }
     let row = match here.store.mark(number) {
         Some(Mark::Taken(row)) => Some(here.store.is_out(number).then_some(row)),
-        Some(Mark::Undone(row)) => here.is_keyless().then_some(row),
+        Some(Mark::Undone(row)) => here.undoes_again(number).then_some(row),
         Some(Mark::Refused) => None,
         None if number < here.store.low_watermark || here.rules.errs(Mistake::NoTombstone) => None,
         None => Some(None),
@@ -283,23 +295,23 @@ fn pass_on(
     }
     let number = order.number;
     participant.owe(number);
-    let is_retried = match mark {
+    let timer = match mark {
         Mark::Taken(_) if here.node == here.rules.shop.services => {
             out.send(COORDINATOR, Message::AllDone(number));
-            true
+            Some(Timer::Retry(number))
         }
         Mark::Taken(_) => {
             out.send(here.node + 1, Message::Do(order, here.store.low_watermark));
-            true
+            Some(Timer::Retry(number))
         }
         Mark::Refused | Mark::Undone(_) => {
             out.send(here.node - 1, Message::Undo(order));
-            !here.rules.errs(Mistake::OneTry)
+            here.rules.undo_timer(number)
         }
     };
-    out.cancel(Timer::Retry(number));
-    if is_retried {
-        out.set(Timer::Retry(number));
+    here.rules.cancel_resends(number, out);
+    if let Some(timer) = timer {
+        out.set(timer);
     }
 }
 
@@ -315,7 +327,7 @@ fn repeat(
     }
     match here.store.step(number) {
         Some(step) => pass_on(here, participant, step.order, step.mark, out),
-        None => participant.owes_no_more(number, out),
+        None => participant.owes_no_more(here.rules, number, out),
     }
 }
 
@@ -337,7 +349,7 @@ fn heard(
         None => true,
     };
     if is_of_what_is_told {
-        participant.owes_no_more(number, out);
+        participant.owes_no_more(here.rules, number, out);
     }
 }
 

@@ -1,9 +1,9 @@
-//! The three steps of *Play*: order a dish, run out of riders, and ask whether an order can end half done.
+//! The first steps of *Play*: order a dish, and lose a compensation. The choices that follow are in `fix.rs`.
 
 use super::Saga;
 use super::journal::Mark;
 use super::properties::{is_half_done, numbers, store};
-use super::protocol::{Message, ProtocolFact};
+use super::protocol::{Message, ProtocolFact, Timer};
 use super::rules::Sagas;
 use crate::cluster::{Action, Envelope, Event, Fact, Node, Power, State};
 use crate::shop::play::{self, Answer, customers, named, news, order_until};
@@ -12,7 +12,7 @@ use kernel::{Frame, Machine, Tone, UserAction};
 use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
-    preset: "by-hand",
+    preset: "fire-and-forget",
     script: Some("orchestrated"),
     param: "style",
     buttons: &["order ramen", "order tacos"],
@@ -27,7 +27,7 @@ pub const PLAY: Play = Play {
 const INVENTORY: Node = Service::Inventory.node();
 const DELIVERY: Node = Service::Delivery.node();
 
-/// An order finds no rider when it has taken its dish. A user who has seen that also loses the compensation.
+/// An order finds no rider when it has taken its dish, and the compensation is lost.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
@@ -35,8 +35,6 @@ fn fault(script: &mut Script) -> Option<String> {
     script.settle()?;
     let frame = script.frame::<Saga>()?;
     let shop = frame.model.protocol.shop;
-    let has_compensated =
-        news(&frame).any(|(_, news)| matches!(news, ProtocolFact::PutBack { .. }));
     let free = store(frame.state, DELIVERY).table.left.iter().filter(|left| **left > 0).count();
     for _ in 0..free {
         order_until::<Saga>(script, &shop, |frame| {
@@ -48,15 +46,9 @@ fn fault(script: &mut Script) -> Option<String> {
     let is_undo = |event: &Event<Sagas>| {
         matches!(event, Event::Arrive(Envelope { message: Message::Undo(_), .. }))
     };
-    let lose = |script: &mut Script| {
-        script.until::<Saga>(|frame| frame.event_queue.iter().any(|it| is_undo(&it.event)))?;
-        script.handle::<Saga>(is_undo, UserAction::Drop)
-    };
-    let is_lost = has_compensated && script.attempt(lose).is_some();
-    Some(
-        if is_lost { "Lose the next compensation" } else { "Order when no rider is left" }
-            .to_owned(),
-    )
+    script.until::<Saga>(|frame| frame.event_queue.iter().any(|it| is_undo(&it.event)))?;
+    script.handle::<Saga>(is_undo, UserAction::Drop)?;
+    Some("Lose a compensation".to_owned())
 }
 
 fn plain_fault(lab: &Saga, state: &State<Sagas>) -> Option<Action<Sagas>> {
@@ -76,7 +68,14 @@ fn rider(state: &State<Sagas>) -> Option<Mark> {
 
 fn outcome(machine: &dyn Machine) -> Option<Outcome> {
     let frame = frame::<Saga>(machine)?;
-    play::outcome(&frame, |order, answer| tell(&frame, order, answer))
+    let outcome = play::outcome(&frame, |order, answer| tell(&frame, order, answer))?;
+    // In a choreography the resends of a step go on for ever, once its compensation is lost.
+    let is_stuck =
+        |order: &&Order| !outcome.is_final && uncompensated(&frame, order.number).is_some();
+    Some(match customers(frame.state)?.open.last().filter(is_stuck) {
+        Some(order) => play::marked(tell(&frame, *order, None), *order),
+        None => outcome,
+    })
 }
 
 fn tell(frame: &Frame<'_, Saga>, order: Order, answer: Answer) -> Outcome {
@@ -85,6 +84,7 @@ fn tell(frame: &Frame<'_, Saga>, order: Order, answer: Answer) -> Outcome {
     let is_done = |node| step(node).is_some_and(|step| matches!(step.mark, Mark::Taken(_)));
     let first = |done| shop.services().find(|node| is_done(*node) == done);
     let twice = shop.services().find(|node| step(*node).is_some_and(|step| step.taken > 1));
+    let undone_twice = shop.services().find(|node| step(*node).is_some_and(|step| step.undone > 1));
     let obstacle = play::obstacle(shop, state);
     let (tone, text) = match (twice, first(true), first(false), answer) {
         (Some(node), ..) => (
@@ -92,6 +92,21 @@ fn tell(frame: &Frame<'_, Saga>, order: Order, answer: Answer) -> Outcome {
             format!(
                 "The {} did its step twice for your {name}: it did not recognise a repeated request.",
                 shop.name(node)
+            ),
+        ),
+        _ if let Some(node) = undone_twice => (
+            Tone::Lost,
+            format!(
+                "The {} compensated your {name} twice, so its stock is one too high.",
+                shop.name(node)
+            ),
+        ),
+        _ if let Some(done) = uncompensated(frame, order.number) => (
+            Tone::Lost,
+            format!(
+                "Your {name} is half done: {}, and the compensation never arrived. The {} stays taken.",
+                reason(frame, order.number),
+                Service::of(done).unit()
             ),
         ),
         (_, Some(done), Some(missing), _) => {
@@ -124,6 +139,28 @@ fn tell(frame: &Frame<'_, Saga>, order: Order, answer: Answer) -> Outcome {
         }
     };
     Outcome::new(tone, &text)
+}
+
+/// The service that waits for a compensation which no server will send again.
+fn uncompensated(frame: &Frame<'_, Saga>, number: Number) -> Option<Node> {
+    let (rules, state) = (&frame.model.protocol, frame.state);
+    let may_help = |event: &Event<Sagas>| match event {
+        Event::Arrive(it) => !matches!(it.message, Message::Do(..) | Message::Asks(_)),
+        Event::Timer(_, Timer::Customers(_) | Timer::Back(_)) => false,
+        Event::Timer(_, Timer::Retry(_)) => rules.is_orchestrated(),
+        _ => true,
+    };
+    let is_over = state.is_calm()
+        && rules.undo_timer(number) != Some(Timer::Retry(number))
+        && !frame.event_queue.iter().any(|it| may_help(&it.event));
+    let mark = |node| store(state, node).mark(number);
+    let waits = |node: &Node| {
+        matches!(
+            (mark(*node), mark(*node + 1)),
+            (Some(Mark::Taken(_)), Some(Mark::Refused | Mark::Undone(_)))
+        )
+    };
+    (INVENTORY..rules.shop.services).find(waits).filter(|_| is_over)
 }
 
 /// Why an order was cancelled.
@@ -173,9 +210,17 @@ mod tests {
     #[test]
     fn an_order_without_a_rider_is_compensated_even_if_a_message_is_lost() {
         says("by-hand", &["order tacos"], "Your order of tacos is confirmed.");
-        says("by-hand", &["break"], "no rider was left. Step 1 had already taken the dish");
-        says("by-hand", &["break", "break"], "the saga resent it. The dish is back.");
-        says("by-hand&mistake=one-try", &["break", "break"], "is half done: the dish is taken");
+        says(
+            "by-hand",
+            &["order ramen"; 2],
+            "no rider was left. Step 1 had already taken the dish",
+        );
+        says("by-hand", &["break"], "the saga resent it. The dish is back.");
+        says(
+            "fire-and-forget",
+            &["break"],
+            "the compensation never arrived. The dish stays taken.",
+        );
     }
 
     #[test]
@@ -197,13 +242,38 @@ mod tests {
     }
 
     #[test]
+    fn a_choreography_that_sends_once_leaves_the_dish_taken() {
+        says("fire-and-forget&style=choreographed", &["break"], "The dish stays taken.");
+    }
+
+    #[test]
+    fn one_resend_makes_up_for_one_lost_compensation() {
+        for style in ["orchestrated", "choreographed"] {
+            says(
+                &format!("by-hand&mistake=two-tries&style={style}"),
+                &["break"],
+                "The dish is back.",
+            );
+        }
+    }
+
+    #[test]
+    fn an_early_resend_repeats_a_compensation_without_a_key() {
+        says(
+            "by-hand&mistake=keyless-undo&retry=50",
+            &["order ramen"; 2],
+            "ramen twice, so its stock",
+        );
+    }
+
+    #[test]
     fn a_saga_that_never_ends_leads_to_a_new_start() {
-        says("by-hand&mistake=one-try", &["break", "break", "repair"], "Press “Start again”.");
+        says("fire-and-forget", &["break", "repair"], "Press “Start again”.");
     }
 
     #[test]
     fn a_restocked_shop_serves_300_orders() {
-        says("by-hand", &["break"], "put the dish back. Press “Restock the shop”.");
+        says("by-hand", &["order ramen"; 2], "put the dish back. Press “Restock the shop”.");
         crate::shop::play::assert_serves::<super::Saga>("by-hand", 300, "is confirmed");
     }
 }

@@ -31,6 +31,10 @@ lab_kit::presets! { super::rules::PARAMS;
         "A single order, and nothing fails by itself. Deliver, drop or duplicate its messages, and \
          crash any server. Or let Check try every possibility.",
         &[(1, 0, "order ramen")];
+    "fire-and-forget", "Place an order: fire and forget",
+        "mistake=one-try&dishes=2&stock=3&riders=1&at-once=1&order-every=0&patience=0&back-after=0&refusals=0&seed=1",
+        "Order a dish. Step 1 takes the dish, and step 2 sends the only rider. If step 2 fails, this saga sends one \
+         message to put the dish back: a compensation.";
 
     ["Faults"]
     "bad-network", "A bad network", "order-every=1200&jitter=200&loss=100&copies=50&seed=6",

@@ -158,7 +158,10 @@ fn none_is_abandoned(model: &Model, state: &State<Sagas>, scheduled: &Scheduled<
             Event::Arrive(it) => {
                 !matches!(it.message, Message::Asks(_)) && it.message.number() == number
             }
-            Event::Timer(_, timer) => [Timer::Retry(number), Timer::GiveUp(number)].contains(timer),
+            Event::Timer(_, timer) => {
+                [Timer::Retry(number), Timer::LastRetry(number), Timer::GiveUp(number)]
+                    .contains(timer)
+            }
             _ => true,
         })
     };

@@ -83,6 +83,8 @@ pub enum Timer {
     GiveUp(Number),
     /// Service: an order's reservation is released.
     Back(Number),
+    /// A compensation was not answered in time, and is resent for the last time.
+    LastRetry(Number),
 }
 
 impl From<PendingOrder> for Timer {
@@ -229,7 +231,9 @@ impl Protocol for Sagas {
     fn wait(&self, timer: &Timer) -> (Delay, u64) {
         match *timer {
             Timer::Customers(pending) => pending.wait(&self.shop),
-            Timer::Retry(number) => (Delay::Exactly(self.retry()), u64::from(number)),
+            Timer::Retry(number) | Timer::LastRetry(number) => {
+                (Delay::Exactly(self.retry()), u64::from(number))
+            }
             Timer::GiveUp(number) => (Delay::Exactly(self.give_up()), u64::from(number)),
             Timer::Back(number) => (self.shop.release_delay(), u64::from(number)),
         }

@@ -1,8 +1,9 @@
 //! The parameters: who leads a saga, how long servers wait, and which rule is broken.
 
-use crate::cluster::{Cluster, Environment, params::GROUND};
-use crate::shop::Shop;
+use super::protocol::Timer;
+use crate::cluster::{Cluster, Environment, Outbox, params::GROUND};
 use crate::shop::params::{SHOP, after};
+use crate::shop::{Number, Shop};
 use kernel::{Param, Range, Span};
 
 /// Sagas: orders as sequences of local transactions with compensations.
@@ -47,6 +48,10 @@ kernel::choices! {
         /// The coordinator does not wait for its disk, and a crash makes it forget how far a saga
         /// is.
         Forgetful = "forgetful",
+        /// A compensation is resent once, and then no more.
+        TwoTries = "two-tries",
+        /// A compensation says “add 1”, so a service that receives it again puts back a second unit.
+        KeylessUndo = "keyless-undo",
     }
 }
 
@@ -67,7 +72,8 @@ kernel::params! {
         /// note of a compensation. Logging a step means that its record is on disk.
         major mistake: Mistake = 0, Mistake::RANGE, "mistake",
             labels: &["none", "no idempotency key", "compensation sent once", "responds before logging",
-                "no tombstone", "coordinator logs too late"];
+                "no tombstone", "coordinator logs too late", "compensation resent only once",
+                "compensation not idempotent"];
     }
 }
 
@@ -105,6 +111,23 @@ impl Sagas {
 
     pub(super) fn is_orchestrated(&self) -> bool {
         self.style == Style::Orchestrated
+    }
+
+    /// The timer after which a compensation is resent for the first time.
+    pub(super) fn undo_timer(&self, number: Number) -> Option<Timer> {
+        match self.mistake {
+            Mistake::OneTry => None,
+            Mistake::TwoTries => Some(Timer::LastRetry(number)),
+            _ => Some(Timer::Retry(number)),
+        }
+    }
+
+    /// A server resends nothing more about an order.
+    pub(super) fn cancel_resends(&self, number: Number, out: &mut Outbox<Sagas>) {
+        out.cancel(Timer::Retry(number));
+        if self.errs(Mistake::TwoTries) {
+            out.cancel(Timer::LastRetry(number));
+        }
     }
 
     pub(super) fn errs(&self, mistake: Mistake) -> bool {

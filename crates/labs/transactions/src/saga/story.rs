@@ -239,6 +239,7 @@ pub(super) const PRACTICE: Practice = Practice {
         "A bad network",
     ],
     scenario: Scenario::new(crate::shop::SCENARIO_PARAMS, &[Work::Count("committed")]),
+    unlisted: &["abandoned"],
     ..Practice::NONE
 };
 
@@ -252,6 +253,7 @@ pub(super) const GUIDE: Guide = Guide {
     safeguards: SAFEGUARDS,
     paced: &[
         "by-hand",
+        "fire-and-forget",
         "orchestrated",
         "one-order",
         "refused-for-nothing",

@@ -30,7 +30,9 @@ pub(super) fn name_message(message: &Message) -> String {
 pub(super) fn name_timer(timer: &Timer) -> String {
     match timer {
         Timer::Customers(pending) => pending.name(),
-        Timer::Retry(number) => format!("no response about order {number} yet"),
+        Timer::Retry(number) | Timer::LastRetry(number) => {
+            format!("no response about order {number} yet")
+        }
         Timer::GiveUp(number) => format!("timeout for order {number}"),
         Timer::Back(number) => format!("what order {number} took comes back"),
     }

@@ -1,4 +1,4 @@
-//! What the labs of the shop share in the three steps of *Play*: the user's latest order, and when to report on it.
+//! What the labs of the shop share in the steps of *Play*: the user's latest order, and when to report on it.
 
 use super::{
     COORDINATOR, CustomerFact, Customers, DISHES, Order, OrderProtocol, PlaceOrder, Service, Shop,
@@ -23,6 +23,19 @@ pub(crate) fn order_until<M: Model>(
 ) -> Option<()> {
     PlaceOrder::menu(shop).find_map(|order| {
         script.attempt(|it| it.act(&order.write()).and_then(|()| it.until(&is_reached)))
+    })
+}
+
+/// The same, after a restock if the shop lacks what every order needs.
+pub(crate) fn stocked_order_until<M: Model>(
+    script: &mut Script,
+    shop: &Shop,
+    is_reached: impl Fn(&Frame<'_, M>) -> bool,
+) -> Option<()> {
+    order_until(script, shop, &is_reached).or_else(|| {
+        script.act("restock")?;
+        script.settle()?;
+        order_until(script, shop, &is_reached)
     })
 }
 

@@ -5,7 +5,7 @@ use kernel::{Param, Range};
 use lab_kit::check::Unsearched;
 use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec};
 
-use super::model::{State, Steps, TextbookTwoPhaseCommit};
+use super::model::{Mistake, State, Steps, TextbookTwoPhaseCommit};
 use super::spec::{Layout, RmState, Spec, TmState};
 use super::{counts, lesson, presets, words};
 
@@ -19,6 +19,10 @@ kernel::params! {
         /// On: the transaction manager commits only after every resource manager has said that it
         /// is prepared. Off: it may commit at any time, which is a mistake.
         major guard: bool = 1, Range::Switch, "Commit waits for all";
+        /// Allows a step that the specification forbids. A prepared resource manager aborts by itself. Or the
+        /// transaction manager aborts after it has decided to commit.
+        minor mistake: Mistake = 0, Mistake::RANGE, "Mistake",
+            labels: &["none", "a prepared manager aborts alone", "an abort after the commit"];
     }
 }
 
@@ -41,6 +45,7 @@ impl Lab for TextbookTwoPhaseCommit {
         presets: presets::PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: super::story::GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,
@@ -58,12 +63,12 @@ impl Lab for TextbookTwoPhaseCommit {
     // By then all has been decided, under nearly every seed.
 
     fn build(params: &[i64], _: Option<&Data>) -> Result<Self, String> {
-        let [1..=7, _, _] = params else {
-            return Err("this lab has three parameters, and one to seven resource managers".into());
+        let [1..=7, _, _, _] = params else {
+            return Err("this lab has four parameters, and one to seven resource managers".into());
         };
-        let Values { managers, steps, guard } = Values::read(params);
+        let Values { managers, steps, guard, mistake } = Values::read(params);
         let spec = Spec { is_guarded: guard, ..Spec::new(managers) };
-        Ok(TextbookTwoPhaseCommit { spec, steps })
+        Ok(TextbookTwoPhaseCommit { spec, steps, mistake })
     }
 
     /// The specification never stops: a decision can always be received again.

@@ -15,7 +15,7 @@
 //! what is still possible.
 //!
 //! Read the algorithm first: `model.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`,
-//! `play.rs`, `story.rs`, `questions.rs`, `lesson.md` and `view/`.
+//! `play.rs`, `fix.rs`, `story.rs`, `questions.rs`, `lesson.md` and `view/`.
 
 // The algorithm.
 mod model;
@@ -25,6 +25,7 @@ mod properties;
 mod card;
 mod counts;
 mod coverage;
+mod fix;
 mod play;
 mod presets;
 mod questions;

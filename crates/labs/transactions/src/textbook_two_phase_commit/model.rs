@@ -16,6 +16,20 @@ pub struct TextbookTwoPhaseCommit {
     pub spec: Spec,
     /// Who takes the steps.
     pub steps: Steps,
+    /// A step that the specification forbids, and that is allowed here.
+    pub mistake: Mistake,
+}
+
+kernel::choices! {
+    /// A step that the specification forbids.
+    pub enum Mistake {
+        /// None.
+        None = "none",
+        /// A prepared resource manager aborts by itself.
+        Impatient = "impatient",
+        /// The transaction manager aborts after it has decided to commit.
+        Revoking = "revoking",
+    }
 }
 
 kernel::choices! {
@@ -68,6 +82,15 @@ impl TextbookTwoPhaseCommit {
     pub fn enabled(&self, state: &State) -> Vec<Action> {
         let mut enabled = Vec::new();
         self.spec.enabled(state, &mut enabled);
+        match self.mistake {
+            Mistake::Impatient => {
+                let prepared =
+                    self.spec.everybody().filter(|rm| state.rm(*rm) == RmState::Prepared);
+                enabled.extend(prepared.map(Action::RmChooseToAbort));
+            }
+            Mistake::Revoking if state.tm() == TmState::Committed => enabled.push(Action::TmAbort),
+            Mistake::None | Mistake::Revoking => {}
+        }
         enabled
     }
 

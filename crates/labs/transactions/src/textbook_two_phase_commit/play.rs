@@ -1,6 +1,7 @@
-//! The three steps of *Play*: take a step of the specification, let a manager abort, and ask whether two can disagree.
+//! The first steps of *Play*: take a step of the specification, and let a manager abort. The choices that follow are in
+//! `fix.rs`.
 
-use super::model::{Fact, Move, State, TextbookTwoPhaseCommit as Lab, is_undecided};
+use super::model::{Fact, Mistake, Move, State, TextbookTwoPhaseCommit as Lab, is_undecided};
 use super::spec::{Action, Layout, Message, Rm, RmState, TmState};
 use super::words::{self, manager};
 use kernel::{Frame, Machine, Model, Tone};
@@ -134,7 +135,13 @@ fn ending(frame: &Frame<'_, Lab>, fact: &Fact) -> Option<(Tone, String)> {
     let (spec, (heard, all)) = (frame.model.spec, votes(frame));
     let first = |is| spec.first(frame.state, is).map(manager);
     if let (Some(one), Some(other)) = (first(RmState::Committed), first(RmState::Aborted)) {
-        let why = "The transaction manager did not wait for every vote.";
+        let why = match frame.state.tm() {
+            _ if heard < all => {
+                format!("The transaction manager decided to commit with {heard} of {all} votes.")
+            }
+            TmState::Aborted => "The transaction manager has sent both decisions.".to_owned(),
+            _ => "That manager had voted, and then aborted alone.".to_owned(),
+        };
         return Some((Tone::Lost, format!("{one} has committed, but {other} has aborted. {why}")));
     }
     if fact.outcome == Some(RmState::Committed) && heard < all {
@@ -148,11 +155,15 @@ fn ending(frame: &Frame<'_, Lab>, fact: &Fact) -> Option<(Tone, String)> {
         (RmState::Committed, _) => format!(
             "All managers have committed, so they agree. The transaction manager decided with {heard} of {all} votes."
         ),
-        (_, Some(rm)) => format!(
-            "{} aborted alone, and sent no vote. A commit needs every vote, so the transaction manager could \
-             only abort. All managers agree.",
+        (_, Some(rm)) if !frame.state.sent(Message::Prepared(rm)) => format!(
+            "{} aborted alone, and sent no vote. The transaction manager then decided to abort, so all managers \
+             agree.",
             manager(rm)
         ),
+        _ if frame.state.sent(Message::Commit) => {
+            let text = "All managers have aborted, though the transaction manager had decided to commit.";
+            return Some((Tone::Lost, text.to_owned()));
+        }
         _ => "All managers have aborted, so they agree. An undecided transaction manager may always abort, as a \
               real one does after a crash."
             .to_owned(),
@@ -174,17 +185,23 @@ fn step(frame: &Frame<'_, Lab>, fact: &Fact) -> (Tone, String) {
                 manager(rm)
             )
         }
-        Action::RmPrepare(rm) => format!(
-            "{} is prepared, and has sent its vote. It may no longer abort alone, so it waits for the decision.",
-            manager(rm)
-        ),
+        Action::RmPrepare(rm) => {
+            let may = match frame.model.mistake {
+                Mistake::Impatient => "It waits for the decision, but may still abort alone.",
+                _ => "It may no longer abort alone, so it waits for the decision.",
+            };
+            format!("{} is prepared, and has sent its vote. {may}", manager(rm))
+        }
+        Action::RmChooseToAbort(rm) if frame.state.sent(Message::Prepared(rm)) => {
+            format!("{} has aborted alone, though it had voted.", manager(rm))
+        }
         Action::RmChooseToAbort(rm) => {
             format!("{} has aborted alone. That is allowed, because it had not voted.", manager(rm))
         }
         Action::TmRcvPrepared(_) => {
             let missing = frame.model.spec.everybody().find(|rm| !frame.state.tm_prepared(*rm));
             let may = match missing.filter(|_| !may_commit) {
-                Some(rm) => ["may not commit without that of ", &manager(rm)].concat(),
+                Some(rm) => ["has none from ", &manager(rm)].concat(),
                 None => "may commit, or still abort".to_owned(),
             };
             format!("The transaction manager has received {heard} of {all} votes. It {may}.")
@@ -220,18 +237,14 @@ mod tests {
     fn a_commit_is_allowed_with_the_last_vote() {
         let presses =
             ["prepare:1", "hear:1", "prepare:2", "hear:2", "tm-commit", "commit:1", "commit:2"];
-        says(
-            "by-hand",
-            &presses[..2],
-            "1 of 2 votes. It may not commit without that of manager 2.",
-        );
+        says("by-hand", &presses[..2], "1 of 2 votes. It has none from manager 2.");
         says("by-hand", &presses[..4], "2 of 2 votes. It may commit");
         says("by-hand", &presses, "All managers have committed");
     }
 
     #[test]
     fn a_lone_abort_does_harm_only_if_the_commit_does_not_wait() {
-        says("by-hand", &["prepare:1", "break"], "the transaction manager could only abort");
+        says("by-hand", &["prepare:1", "break"], "then decided to abort, so all managers agree");
         says(
             "by-hand&guard=off",
             &["break"],
@@ -246,7 +259,7 @@ mod tests {
         for (scene, first, steps, end) in [
             ("by-hand", "prepare:1", 6, "committed"),
             ("by-hand&managers=5", "prepare:1", 15, "committed"),
-            ("by-hand", "choose-abort:1", 4, "could only abort"),
+            ("by-hand", "choose-abort:1", 4, "then decided to abort"),
         ] {
             let (mut run, _) = lab_kit::presses::pressed(entry, scene, &[first]);
             let next = |run: &kernel::Run| {
@@ -262,6 +275,22 @@ mod tests {
             let refusal = (entry.play.refusal)(run.machine(), "deliver").unwrap();
             assert!(refusal.ends_with("is over. Press “Start again”."), "{refusal}");
         }
+    }
+
+    #[test]
+    fn an_abort_after_a_vote_or_after_the_commit_splits_the_managers() {
+        let commit = ["prepare:1", "prepare:2", "hear:1", "hear:2", "tm-commit", "commit:1"];
+        let then = |rest: &[&'static str]| [&commit[..], rest].concat();
+        says(
+            "by-hand&mistake=impatient",
+            &then(&["choose-abort:2"]),
+            "had voted, and then aborted alone",
+        );
+        says(
+            "by-hand&mistake=revoking",
+            &then(&["tm-abort", "abort:2"]),
+            "has sent both decisions",
+        );
     }
 
     #[test]

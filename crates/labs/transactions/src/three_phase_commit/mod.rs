@@ -22,8 +22,8 @@
 //! without the coordinator, [`journal`] is what the disks hold.
 //!
 //! Read the algorithm first: `rules.rs`, `protocol.rs`, `journal.rs`, `coordinator.rs`, `participant.rs`,
-//! `termination.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `play.rs`, `story.rs`,
-//! `questions.rs`, `lesson.md` and `view.rs`.
+//! `termination.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `play.rs`, `fix.rs`,
+//! `story.rs`, `questions.rs`, `lesson.md` and `view.rs`.
 
 // The algorithm.
 mod coordinator;
@@ -37,6 +37,7 @@ mod termination;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod inspect;
 mod metrics;
 mod play;

@@ -1,15 +1,14 @@
-//! The three steps of *Play*: order a dish, crash the coordinator, and ask whether a crash can block the others.
+//! The first steps of *Play*: order a dish, and crash the coordinator. The choices that follow are in `fix.rs`.
 
 use super::ThreePhaseCommit;
-use super::properties::participant;
-use super::protocol::{ProtocolFact, Stage, Why};
+use super::protocol::{Message, ProtocolFact, Why};
 use super::rules::ThreePhase;
-use crate::cluster::{Action, Node, Power, State};
+use crate::cluster::{Action, Envelope, Event, Fact, Node, Power, State};
 use crate::shop::outcomes::reached;
-use crate::shop::play::{self, Answer, named, news, order_until};
+use crate::shop::play::{self, Answer, named, news, stocked_order_until};
 use crate::shop::{self, COORDINATOR, Number, Order, Service};
-use kernel::{Frame, Machine, Model, Tone};
-use lab_kit::play::{Outcome, Play, Script, frame};
+use kernel::{Frame, Machine, Model, Tone, UserAction};
+use lab_kit::play::{Outcome, Play, Script, facts, frame};
 
 pub const PLAY: Play = Play {
     preset: "by-hand",
@@ -24,21 +23,46 @@ pub const PLAY: Play = Play {
     ..Play::NONE
 };
 
-/// The coordinator crashes between its pre-commit and its commit, where the extra phase pays off.
+/// The coordinator crashes while it sends its pre-commits, so the last service gets none.
 fn fault(script: &mut Script) -> Option<String> {
     if script.plays_by_itself() {
         return script.inject(plain_fault);
     }
     script.settle()?;
     let shop = script.frame::<ThreePhaseCommit>()?.model.protocol.shop;
-    order_until::<ThreePhaseCommit>(script, &shop, |frame| {
-        shop.services().all(|node| {
-            let mut jobs = participant(frame.state, node).into_iter().flat_map(|it| &it.jobs);
-            jobs.any(|job| job.stage == Stage::PreCommitted && !job.is_forcing)
-        })
+    let is_last = |event: &Event<ThreePhase>| match event {
+        Event::Arrive(it) => it.to == shop.services && pre_commit(it).is_some(),
+        _ => false,
+    };
+    stocked_order_until::<ThreePhaseCommit>(script, &shop, |frame| {
+        frame.event_queue.iter().any(|it| is_last(&it.event))
     })?;
+    script.handle::<ThreePhaseCommit>(is_last, UserAction::Drop)?;
     script.act("crash 0")?;
     Some("Crash the coordinator".to_owned())
+}
+
+/// The order that a message of the coordinator pre-commits.
+fn pre_commit(envelope: &Envelope<ThreePhase>) -> Option<Number> {
+    match envelope.message {
+        Message::PreCommit(number) if envelope.from == COORDINATOR => Some(number),
+        _ => None,
+    }
+}
+
+/// A sentence that names the service to which a crashed coordinator has delivered no pre-commit.
+fn missed_pre_commit(frame: &Frame<'_, ThreePhaseCommit>, number: Number) -> Option<String> {
+    let is_it = |it: &Envelope<ThreePhase>| pre_commit(it) == Some(number);
+    let has_arrived = |node| {
+        facts(frame).any(|fact| matches!(fact, Fact::Arrived(it) if it.to == node && is_it(it)))
+    };
+    let node = facts(frame).find_map(|fact| match fact {
+        Fact::Sent(it) if is_it(it) && !has_arrived(it.to) => Some(it.to),
+        _ => None,
+    })?;
+    let name = frame.model.protocol.shop.name(node);
+    (frame.state.server(COORDINATOR).power == Power::Down)
+        .then(|| format!("The coordinator crashed, and its pre-commit never reached the {name}. "))
 }
 
 fn plain_fault(lab: &ThreePhaseCommit, state: &State<ThreePhase>) -> Option<Action<ThreePhase>> {
@@ -66,10 +90,12 @@ fn tell(frame: &Frame<'_, ThreePhaseCommit>, order: Order, answer: Answer) -> Ou
     let (shop, state, name) = (&frame.model.protocol.shop, frame.state, named(order));
     let result = |node| reached(&state.history.0, order.number, node);
     let first = |it| shop.services().chain([COORDINATOR]).find(|node| result(*node) == Some(it));
+    let missed = missed_pre_commit(frame, order.number);
     if let (Some(one), Some(other)) = (first(Commit), first(Abort)) {
         let (one, other) = (shop.name(one), shop.name(other));
         let text = format!(
-            "The servers disagree: the {one} committed your {name}, but the {other} aborted it."
+            "{}The servers disagree: the {one} committed your {name}, but the {other} aborted it.",
+            missed.unwrap_or_default()
         );
         return Outcome::new(Tone::Lost, &text);
     }
@@ -94,6 +120,10 @@ fn tell(frame: &Frame<'_, ThreePhaseCommit>, order: Order, answer: Answer) -> Ou
             let why = reason(frame, order.number);
             (Tone::Wait, format!("Your {name} is refused: {why}. So nothing is taken."))
         }
+        (None, Some(Commit), _) if let Some(missed) = missed => (
+            Tone::Ok,
+            format!("{missed}Still, no service is blocked: all of them committed your {name}."),
+        ),
         (None, Some(Commit), Some((1.., Why::AllYes))) if is_down => (
             Tone::Ok,
             format!(
@@ -154,8 +184,18 @@ mod tests {
             &presses[..1],
             "Your order of ramen is confirmed. Every service voted yes.",
         );
-        says("by-hand", &presses[..2], "all had voted yes, so they committed your order of ramen.");
+        says(
+            "by-hand",
+            &presses[..2],
+            "never reached the DeliveryService. Still, no service is blocked: all of them committed",
+        );
         says("by-hand", &presses, "ramen is confirmed. The services had committed it without");
+    }
+
+    #[test]
+    fn services_that_decide_alone_disagree_after_the_crash() {
+        let presses = ["order ramen", "order ramen", "break"];
+        says("by-hand&mistake=alone", &presses, "but the DeliveryService aborted it.");
     }
 
     #[test]
@@ -189,7 +229,7 @@ mod tests {
         says(
             "by-hand",
             &["break", "crash 1"],
-            "InventoryService crashed. The coordinator crashed, but",
+            "InventoryService crashed. The coordinator crashed, and",
         );
     }
 }

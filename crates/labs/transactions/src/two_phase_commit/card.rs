@@ -31,6 +31,7 @@ impl Lab for TwoPhaseCommit {
         presets: presets::PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: super::story::GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

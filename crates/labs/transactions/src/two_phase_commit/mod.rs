@@ -23,8 +23,8 @@
 //! chapter 7.
 //!
 //! Read the algorithm first: `rules.rs`, `protocol.rs`, `journal.rs`, `coordinator.rs`, `participant.rs` and
-//! `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `play.rs`, `story.rs`, `questions.rs`,
-//! `lesson.md`, `view.rs` and `real/`.
+//! `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `play.rs`, `fix.rs`, `story.rs`,
+//! `questions.rs`, `lesson.md`, `view.rs` and `real/`.
 
 // The algorithm.
 mod coordinator;
@@ -39,6 +39,7 @@ mod wire;
 // The teaching.
 mod card;
 mod coverage;
+mod fix;
 mod inspect;
 mod metrics;
 mod play;
@@ -59,9 +60,6 @@ mod tests;
 mod lesson {
     lab_kit::include_lesson!("src/two_phase_commit/lesson.md");
 }
-
-#[cfg(feature = "all-labs")]
-pub(crate) use questions::HALF_DONE_QUESTION;
 
 use crate::cluster::Cluster;
 

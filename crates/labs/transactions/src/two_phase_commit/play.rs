@@ -1,11 +1,11 @@
-//! The three steps of *Play*: order a dish, crash the coordinator, and ask whether that can block everybody.
+//! The first steps of *Play*: order a dish, and crash the coordinator. The choices that follow are in `fix.rs`.
 
 use super::TwoPhaseCommit;
 use super::properties::{self, coordinator, participant};
 use super::protocol::{ProtocolFact, Reason};
 use super::rules::{Agreement, TwoPhase};
 use crate::cluster::{Action, Fact, Node, Power, State};
-use crate::shop::play::{self, customers, named, news, order_until};
+use crate::shop::play::{self, customers, named, news, stocked_order_until};
 use crate::shop::{self, COORDINATOR, Order, Service, Shop};
 use kernel::{Frame, Machine, Tone};
 use lab_kit::measure::numbers::list;
@@ -32,13 +32,21 @@ fn fault(script: &mut Script) -> Option<String> {
     let shop = script.frame::<TwoPhaseCommit>()?.model.protocol.shop;
     let is_worst = |frame: &Frame<'_, TwoPhaseCommit>| match frame.model.protocol.agreement {
         Agreement::TwoPhase => in_doubt(&shop, frame.state).len() == shop.services().len(),
-        _ => {
-            coordinator(frame.state).is_some_and(|coordinator| !coordinator.transactions.is_empty())
-        }
+        Agreement::None => has_reached_all(&shop, frame.state),
     };
-    order_until(script, &shop, is_worst)?;
+    stocked_order_until(script, &shop, is_worst)?;
     script.act("crash 0")?;
     Some("Crash the coordinator".to_owned())
+}
+
+/// Without a protocol there is no vote: every service has accepted an order that the coordinator has not answered.
+fn has_reached_all(shop: &Shop, state: &State<TwoPhase>) -> bool {
+    let has_accepted = |node, number| {
+        participant(state, node).is_some_and(|it| it.job(number).is_some())
+            || properties::outcome(state, node, number) == Some(shop::Outcome::Commit)
+    };
+    let open = coordinator(state).and_then(|it| it.transactions.last());
+    open.is_some_and(|it| shop.services().all(|node| has_accepted(node, it.number)))
 }
 
 fn plain_fault(lab: &TwoPhaseCommit, state: &State<TwoPhase>) -> Option<Action<TwoPhase>> {
@@ -108,8 +116,12 @@ fn blocked(frame: &Frame<'_, TwoPhaseCommit>, doubts: &[(Node, Order)]) -> Outco
                 + " are blocked: they"
         }
     };
+    let peers = match frame.model.protocol.is_cooperative && doubts.len() == shop.services().len() {
+        true => " They ask each other, but none knows more.",
+        false => "",
+    };
     let text = format!(
-        "{who} voted yes, and may not decide alone. Your {} stays open, and its locks stay held, until the \
+        "{who} voted yes, but no decision came.{peers} Your {} stays open, and its locks stay held, until the \
          coordinator is back.",
         named(order)
     );
@@ -129,6 +141,16 @@ fn unanswered(frame: &Frame<'_, TwoPhaseCommit>, order: Order) -> Outcome {
         let text = format!(
             "The restarted coordinator had logged no commit for your {}. So every service aborted it, and \
              released its locks. No answer has reached you.",
+            named(order)
+        );
+        return Outcome::new(Tone::Ok, &text);
+    }
+    let is_alone =
+        |node| news(frame).any(|it| it == (node, &ProtocolFact::DecidesAlone(order.number)));
+    if state.server(COORDINATOR).power == Power::Down && shop.services().all(is_alone) {
+        let text = format!(
+            "The coordinator is down, so no decision came. Each service timed out, aborted your {}, and released \
+             its locks.",
             named(order)
         );
         return Outcome::new(Tone::Ok, &text);
@@ -203,6 +225,15 @@ mod tests {
             says(scene, &["break", "restart 0"], aborted);
             says(scene, &["break", "wait", "restart 0"], aborted);
         }
+    }
+
+    #[test]
+    fn the_crash_meets_an_order_that_every_service_can_serve() {
+        let presses = ["order ramen", "order tacos", "break"];
+        says("by-hand", &presses, "Both services are blocked");
+        says("by-hand&cooperative=on", &presses, "They ask each other, but none knows more.");
+        says("by-hand&mistake=impatient", &presses, "Each service timed out");
+        says("by-hand&protocol=none", &presses, "Every service has committed");
     }
 
     #[test]

@@ -4,7 +4,7 @@ use super::coordinator::{Coordinator, Transaction};
 use super::journal::{CoordinatorLog, Disk, Record, Store};
 use super::participant::{Participant, Phase};
 use super::protocol::{Memory, Message, ProtocolFact, Reason};
-use super::rules::{Agreement, TwoPhase};
+use super::rules::{Agreement, Mistake, TwoPhase};
 use crate::cluster::{Cluster, Envelope, Event, Fact, History, Node, Power, State};
 use crate::shop::{COORDINATOR, Number, Outcome, Service, Shop, outcomes};
 use kernel::{Bag, Holds, Law};
@@ -241,7 +241,8 @@ fn decided(facts: &[Fact<TwoPhase>], outcome: Outcome, why: Reason) -> Holds {
     if facts.iter().any(is_match) { Ok(()) } else { Err("no order was decided like this".into()) }
 }
 
-/// The coordinator is down, every service that is up is in doubt, and no decision is on its way.
+/// The coordinator is down, every service that is up is in doubt, and no decision is on its way. That lasts until a
+/// restart, unless the services abort alone after their timeout.
 fn blocked(model: &Model, state: &State<TwoPhase>, scheduled: &Bag<'_, Event<TwoPhase>>) -> Holds {
     let mut up =
         model.protocol.shop.services().filter_map(|node| participant(state, node)).peekable();
@@ -249,7 +250,8 @@ fn blocked(model: &Model, state: &State<TwoPhase>, scheduled: &Bag<'_, Event<Two
     let in_doubt = |participant: &Participant| participant.jobs.iter().any(|job| job.is_in_doubt());
     let decides = |event: &Event<TwoPhase>| matches!(event, Event::Arrive(it) if matches!(it.message, Message::Decide(..)));
     let is_down = state.server(COORDINATOR).power == Power::Down;
-    if is_down && is_left && up.all(in_doubt) && !scheduled.iter().any(decides) {
+    let is_lasting = !model.protocol.has_mistake(Mistake::Impatient);
+    if is_down && is_lasting && is_left && up.all(in_doubt) && !scheduled.iter().any(decides) {
         Ok(())
     } else {
         Err("a server can still decide".into())

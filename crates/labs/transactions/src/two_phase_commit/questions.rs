@@ -7,8 +7,7 @@ use lab_kit::question::{CheckQuestion, Curve, Failures, Fix, ManyQuestion, Quant
 
 pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
-/// The comparison of the three protocols has no *Check*, and asks this too.
-pub(crate) const HALF_DONE_QUESTION: &str =
+const HALF_DONE_QUESTION: &str =
     "Can a crash make one participant commit an order and another abort it?";
 const ALL_AGREE: &str = "No order is both committed and aborted";
 const ONE_ORDER: &str = "two participants and one order";

@@ -228,8 +228,10 @@ fn undo(source: &Source<'_, Sagas>, order: Number, node: Node) -> Undo {
     if is_coming || undos_sent(source, order, node) == 0 {
         return Undo::Due;
     }
-    let is_retry =
-        |event: &Event<Sagas>| matches!(event, Event::Timer(_, Timer::Retry(it)) if *it == order);
+    let is_retry = |event: &Event<Sagas>| match event {
+        Event::Timer(_, Timer::Retry(it) | Timer::LastRetry(it)) => *it == order,
+        _ => false,
+    };
     // A server that restarts resends it, too.
     let is_resent = !source.state.is_calm()
         || !source.cluster.protocol.errs(Mistake::OneTry)

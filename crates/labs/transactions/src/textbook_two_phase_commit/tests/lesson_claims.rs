@@ -1,11 +1,11 @@
 //! The numbers of the lesson, computed by the specification.
 
 use crate::textbook_two_phase_commit::lesson::assert_says;
-use crate::textbook_two_phase_commit::model::{State, Steps, TextbookTwoPhaseCommit};
+use crate::textbook_two_phase_commit::model::{Mistake, State, Steps, TextbookTwoPhaseCommit};
 use crate::textbook_two_phase_commit::spec::{Layout, RmState, Spec, TmState};
 
 fn lab(managers: u8) -> TextbookTwoPhaseCommit {
-    TextbookTwoPhaseCommit { spec: Spec::new(managers), steps: Steps::Hand }
+    TextbookTwoPhaseCommit { spec: Spec::new(managers), steps: Steps::Hand, mistake: Mistake::None }
 }
 
 /// Every reachable state, breadth-first, with the fewest steps that lead to it.

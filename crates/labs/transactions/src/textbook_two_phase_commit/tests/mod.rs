@@ -10,7 +10,7 @@ use kernel::{
     Budget, Budgets, FaultRates, Machine, Model, Recipe, Run, UserAction, Verdict, World,
 };
 
-use super::model::{State, Steps, TextbookTwoPhaseCommit as Lab};
+use super::model::{Mistake, State, Steps, TextbookTwoPhaseCommit as Lab};
 use super::properties::{CONSISTENT, IMPLEMENTS};
 use super::spec::{Action, Layout, Message, RmState, Spec};
 use lab_kit::Entry;
@@ -23,12 +23,12 @@ fn entry() -> &'static Entry {
 }
 
 fn lab(managers: u8, steps: Steps) -> Lab {
-    Lab { spec: Spec::new(managers), steps }
+    Lab { spec: Spec::new(managers), steps, mistake: Mistake::None }
 }
 
 fn unguarded(managers: u8) -> Lab {
     let spec = Spec { is_guarded: false, ..Spec::new(managers) };
-    Lab { spec, steps: Steps::Hand }
+    Lab { spec, steps: Steps::Hand, mistake: Mistake::None }
 }
 
 fn world(lab: Lab) -> World<Lab> {
@@ -140,7 +140,7 @@ fn presets_end_as_they_say() {
 #[test]
 fn a_hand_takes_enabled_steps_only() {
     for steps in [0, 1] {
-        let recipe = Recipe { params: vec![2, steps, 1], seed: 1, ..Recipe::default() };
+        let recipe = Recipe { params: vec![2, steps, 1, 0], seed: 1, ..Recipe::default() };
         let mut run = Run::new(entry().machine(&recipe, None).expect("it builds"), recipe);
         for refused in ["tm-commit", "hear:1", "commit:1", "prepare:3", "prepare:0", "prepare"] {
             assert!(run.take(UserAction::Say(refused.into())).is_err(), "{refused}");

@@ -5,7 +5,7 @@ use widgets::diagram::{Colour, Fill, Icon, Rect, Size, Tile, icon, label};
 use widgets::tag;
 use widgets::tag::Tag;
 
-use super::super::spec::{Action, Layout as _, Rm, RmState};
+use super::super::spec::{Action, Layout as _, Message, Rm, RmState};
 use super::super::words;
 use super::button::button;
 use super::{Picture, look};
@@ -126,9 +126,11 @@ fn steps(picture: &Picture<'_>, rm: Rm, top: f64) -> Tag {
         button(picture, action, layout.fitting(words), rect)
     };
     let own = u8::from(picture.decision().is_some());
+    // A transaction manager that revokes its commit has sent both decisions.
+    let second = u8::from(picture.frame.state.sent(Message::Commit));
     tag!(g)
         .maybe(step(Action::RmRcvCommitMsg(rm), &["Receive commit", "Receive", "Get"], 0))
-        .maybe(step(Action::RmRcvAbortMsg(rm), &["Receive abort", "Receive", "Get"], 0))
+        .maybe(step(Action::RmRcvAbortMsg(rm), &["Receive abort", "Receive", "Get"], second))
         .maybe(step(Action::RmPrepare(rm), &["Prepare", "Prep"], own))
         .maybe(step(Action::RmChooseToAbort(rm), &["Abort"], own + 1))
 }

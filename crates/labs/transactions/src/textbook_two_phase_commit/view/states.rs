@@ -139,13 +139,17 @@ fn visited(frame: &Frame<'_, TextbookTwoPhaseCommit>) -> Vec<State> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::super::model::Steps;
+    use super::super::super::model::{Mistake, Steps};
     use super::super::super::spec::Spec;
     use super::*;
 
     #[test]
     fn three_managers_have_the_published_states_and_depth() {
-        let levels = levels(&TextbookTwoPhaseCommit { spec: Spec::new(3), steps: Steps::Hand });
+        let levels = levels(&TextbookTwoPhaseCommit {
+            spec: Spec::new(3),
+            steps: Steps::Hand,
+            mistake: Mistake::None,
+        });
         assert_eq!((levels.iter().map(Vec::len).sum::<usize>(), levels.len()), (288, 11));
     }
 }
