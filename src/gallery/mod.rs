@@ -135,7 +135,7 @@ fn hero(found: Option<&Found>) -> Tag {
         first_screen::further_count()
     );
     let words = tag!(div)
-        .child(tag!(h1).text("Play with a distributed system. Break it. Prove it."))
+        .child(tag!(h1).text("Play with a distributed system. Break it. Fix it."))
         .child(tag!(p, class: "lead", hidden: found.is_some()).text(lead))
         .child(tag!(p, class: "empty", role: "status").text(found.map(|it| it.status.clone())));
     tag!(div, class: "hero")
@@ -162,7 +162,7 @@ fn link(route: &Route, text: &'static str) -> Tag {
 fn done(lab: &Listing, progress: &Progress) -> Option<String> {
     let solved =
         if labs::replaced::has_replacements(lab.card.slug) { 0 } else { progress.solved() };
-    let how = if progress.has(progress::STORY) { "✓ Story seen" } else { "✓ Three steps done" };
+    let how = if progress.has(progress::STORY) { "✓ Story seen" } else { "✓ Fixed and proved" };
     match (progress.is_complete(), solved) {
         (false, 0) => None,
         (true, 0) => Some(how.to_owned()),

@@ -117,7 +117,7 @@ impl Attempt {
     fn show_break(&self, session: &mut Session) {
         let mut goals = self.goals.iter().map(|(goal, _)| goal);
         let is_to_cause = goals.clone().any(|goal| matches!(goal, Goal::Break(_) | Goal::See(_)));
-        if is_to_cause || self.has_user_actions() || self.text_at_start.is_some() {
+        if is_to_cause || self.has_user_actions() || self.goals.is_empty() {
             return;
         }
         let Ok(mut run) = self.played(self.start.clone(), session) else { return };
@@ -155,6 +155,9 @@ impl Attempt {
 
     /// How many moves a recipe has.
     pub fn moves(&self, recipe: &Recipe) -> usize {
+        if self.task.is_choice() {
+            return usize::from(self.start.params != recipe.params);
+        }
         let turned = self.start.params.iter().zip(&recipe.params).filter(|(was, is)| was != is);
         turned.count() + recipe.inputs.iter().filter(|input| input.step > self.given()).count()
     }
@@ -174,6 +177,10 @@ impl Attempt {
         match session.entry().start(recipe) {
             Ok(mut run) => {
                 run.advance(Time::END, if self.has_user_actions() { self.given() } else { 0 });
+                if self.task.is_choice() {
+                    run.advance(Time::END, self.given());
+                    session.entry().play.finish(session.entry(), &mut run);
+                }
                 session.show(run, None);
                 if self.has_user_actions() {
                     session.apply(Msg::Speed(BY_EVENTS));
@@ -196,6 +203,10 @@ impl Attempt {
             }
             // Only the text is judged, so its run is free.
             _ if self.text_at_start.is_some() => return session.apply(msg),
+            Msg::Choose(_) if self.task.is_choice() => {
+                self.stand = Stand::Moving;
+                return session.apply(msg);
+            }
             Msg::Turn(nth, _) if !self.allows_param(session.entry().params[*nth].key) => None,
             Msg::Turn(nth, value) => {
                 // The task's own actions come back, even if another value had made them impossible.
@@ -204,7 +215,7 @@ impl Attempt {
                 params[*nth] = *value;
                 return self.begin(Recipe { params, ..self.start.clone() }, session);
             }
-            Msg::Reseed(_) | Msg::Load(_) | Msg::Write(_) => None,
+            Msg::Choose(_) | Msg::Reseed(_) | Msg::Load(_) | Msg::Write(_) => None,
             Msg::Act(text) => Some(text.clone()),
             Msg::Break => session.entry().fault_action(run.machine()),
             Msg::UserAction(user_action) => Some(name_of(run, user_action)),
@@ -256,6 +267,7 @@ impl Attempt {
                 Ok(Stand::Guessed(guess.ask, *mine, truth, guess.why.to_owned()))
             }
             (Ask::Judge, _) => {
+                session.skip_to_outcome();
                 session.pause();
                 self.judging = Some(self.task.judging(entry, session.run().recipe()));
                 self.judged(session)
@@ -269,6 +281,9 @@ impl Attempt {
         let Some(ruling) = self.judging.as_mut().and_then(Judging::advance).transpose()? else {
             return Ok(Stand::Judging);
         };
+        if self.task.is_choice() {
+            return Ok(Stand::Judged(ruling));
+        }
         let recipe = session.run().recipe().clone();
         let first = recipe.inputs.last().map_or(0, |input| input.step);
         let first = if first > self.given() { first } else { 0 };

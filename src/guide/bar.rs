@@ -287,9 +287,10 @@ fn of_end(lab: LabRef, is_embed: bool, on: &Callback<Msg>) -> Parts {
     let attempt = if judges_code { "Write a script" } else { "Try a challenge" };
     let challenge = match has_replacements(lab.card.slug) {
         true => (!is_embed).then(|| ask("Choose a design problem", Ask::Tab("practice"))),
-        false => {
-            guide.challenges.first().map(|first| ask(attempt, Ask::Task(first.key.to_owned())))
-        }
+        false => lab
+            .listed_challenges(0)
+            .next()
+            .map(|first| ask(attempt, Ask::Task(first.key.to_owned()))),
     };
     let ways = [
         proof.map(|_| ask("Prove it", Ask::Tab("check"))),
@@ -362,7 +363,7 @@ fn of_attempt(lab: LabRef, task: &CurrentTask, mut buttons: Vec<Button>, is_embe
         unannounced.extend(task.nth.map(|nth| small("Why: ", challenges[nth].why)));
         unannounced.push(solution_link(is_embed));
         buttons.push(reset);
-        match task.nth.filter(|_| !is_embed).map(|nth| challenges.get(nth + 1)) {
+        match task.nth.filter(|_| !is_embed).map(|nth| lab.listed_challenges(nth + 1).next()) {
             Some(_) if replacement.is_some() => {}
             Some(Some(next)) => buttons.push(ask("Next", Ask::Task(next.key.to_owned()))),
             Some(None) => unannounced.extend(next_lab(lab, is_embed)),
@@ -444,6 +445,7 @@ pub fn onwards(lab: LabRef, task: &CurrentTask, is_embed: bool, on: &Callback<Ms
 /// The line above the goals: what to do next, or the verdict.
 fn verdict_kind(task: &CurrentTask) -> Tag {
     let how = match (task.has_user_actions, task.has_events, task.params.is_empty()) {
+        _ if task.is_choice => "Then press “Judge”.",
         (false, false, _) => "Use the parameters, and keep the system working. Then press “Judge”.",
         (_, _, false) => {
             "Set the parameters first. Step to the right moment and act. Then press “Judge”."
@@ -455,11 +457,13 @@ fn verdict_kind(task: &CurrentTask) -> Tag {
     };
     let (tone, bold, rest) = match &task.stand {
         Stand::Told(what) => (None, *what, String::new()),
+        Stand::Judging if task.is_choice => (None, "Judging… ", String::new()),
         Stand::Judging => {
             (None, "Judging… ", "The same setting is played under other seeds.".into())
         }
         Stand::Judged(ruling) if ruling.outcome.is_solved() => {
-            let scope = if ruling.seeds > 1 { ruling.scope() } else { String::new() };
+            let scope =
+                if ruling.seeds > 1 || task.is_choice { ruling.scope() } else { String::new() };
             (Some("tone-ok"), "✓ Solved. ", scope)
         }
         Stand::Judged(ruling) => (Some("tone-lost"), "✕ Not yet. ", objection(ruling)),

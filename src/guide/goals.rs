@@ -10,21 +10,25 @@ use widgets::tag::Tag;
 
 /// The list. Until *Judge* has ruled, it has no ticks, and its values are those of the picture.
 pub(super) fn checklist(task: &CurrentTask) -> Tag {
-    let findings = match &task.stand {
-        Stand::Judged(ruling) => &ruling.findings[..],
-        _ => &[],
+    let (words, findings) = match &task.stand {
+        Stand::Judged(ruling) => (&ruling.words[..], &ruling.findings[..]),
+        _ => Default::default(),
     };
     let rows = task.goals.iter().enumerate().map(|(nth, (goal, words))| match findings.get(nth) {
-        Some(Finding { is_met: true, value, note, .. }) => {
-            row(("tone-ok", "✓", "met"), words, value, note)
-        }
-        Some(Finding { value, note, .. }) => row(("tone-lost", "✕", "missed"), words, value, note),
+        Some(finding) => judged(words, finding),
         None if is_missed_here(task, goal) => {
             row(("tone-lost", "✕", "missed in this run"), words, &value_so_far(task, goal), "")
         }
         None => row(("tone-soft", "○", "not judged yet"), words, &value_so_far(task, goal), ""),
     });
-    tag!(ul, class: "goals", "aria-label": "Goals").children(rows)
+    // The question of a choice comes with its verdict.
+    let answers = words.iter().zip(findings).map(|(words, it)| judged(words, it));
+    tag!(ul, class: "goals", "aria-label": "Goals").children(rows.chain(answers))
+}
+
+fn judged(words: &str, Finding { is_met, value, note, .. }: &Finding) -> Tag {
+    let face = if *is_met { ("tone-ok", "✓", "met") } else { ("tone-lost", "✕", "missed") };
+    row(face, words, value, note)
 }
 
 /// Whether the picture's run shows what the goal forbids.

@@ -31,7 +31,10 @@ pub fn practice(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>)
     };
     let lead = format!(
         "Solve {}, or watch {}.",
-        counted(guide.challenges.len() as u64, kind),
+        counted(
+            replacements(lab.card.slug).map_or(lab.listed_challenges(0).count(), <[_]>::len) as u64,
+            kind
+        ),
         counted(guide.tries.len() as u64, "short experiment")
     );
     tag!(div, class: "practice")
@@ -43,7 +46,7 @@ pub fn practice(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>)
 }
 
 fn challenges(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Tag {
-    let lines = lab.0.guide.challenges.iter().enumerate().map(|(nth, it)| {
+    let lines = lab.listed_challenges(0).enumerate().map(|(nth, it)| {
         let is_done = progress.has(&[progress::TASK, it.key].concat());
         let start = button(("Challenge", nth), (it.title, it.ask), is_done);
         // Terms are explained once the text stands on the stage.

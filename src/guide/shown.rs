@@ -71,6 +71,8 @@ pub struct CurrentTask {
     pub has_user_actions: bool,
     /// Whether it allows moves on messages and timers.
     pub has_events: bool,
+    /// Whether its solution is one of the choices of *Fix it*.
+    pub is_choice: bool,
     /// Whether its solution is a text.
     is_on_text: bool,
     /// The digest of the text at its start.
@@ -206,6 +208,7 @@ fn current_task(attempt: &Attempt, session: &Session, reading: &mut Reading) -> 
                 .iter()
                 .any(|may| !may.ends_with('=') && !may.starts_with('!')),
             has_events: task.may.iter().any(|may| may.is_empty() || may.starts_with('!')),
+            is_choice: attempt.task.is_choice(),
             is_on_text: attempt.text_at_start.is_some(),
             digest: attempt.start.data,
         }

@@ -22,6 +22,8 @@ const SHEET: &str = "task-sheet";
 pub struct Form {
     title: String,
     words: String,
+    /// Whether the task is to make one of the choices of *Fix it*.
+    is_choice: bool,
     law: usize,
     moves: usize,
     /// The keys of the allowed parameters.
@@ -37,6 +39,7 @@ impl Form {
         Form {
             title: browser::value_of("#task-title"),
             words: browser::value_of("#task-words"),
+            is_choice: browser::find("#task-choose:checked").is_some(),
             law: number("#task-law"),
             moves: number("#task-moves"),
             params: lab.0.params.iter().map(|param| param.key).filter(is_ticked).collect(),
@@ -47,6 +50,7 @@ impl Form {
     pub fn task(&self, entry: &Entry, recipe: &Recipe) -> Result<Assignment, String> {
         let task = match entry.input.document {
             Some(_) => Assignment::set_on_text(entry, recipe)?,
+            None if self.is_choice => Assignment::set_choices(entry, &entry.broken_opening()?)?,
             None => Assignment::set(entry, recipe, self.law, self.moves)?
                 .allowing(entry, &self.params)?,
         };
@@ -121,7 +125,13 @@ fn rules(lab: LabRef, laws: &[LawRow], proposed: Option<usize>) -> Tag {
         let tick = tag!(input, "type": "checkbox", name: param.key, checked: true);
         params = params.child(tag!(label).child(tick).text(capital(param.label)));
     }
-    tag!(div).child(tag!(div, class: "row").child(law).child(moves)).child(params)
+    let choose = tag!(label)
+        .child(tag!(input, "type": "checkbox", id: "task-choose"))
+        .text("Set the fault and the choices of “Fix it” instead. “Prove it” judges the learner’s choice.");
+    let of_run = tag!(div, class: "task-rules")
+        .child(tag!(div, class: "row").child(law).child(moves))
+        .child(params);
+    tag!(div).child(choose).child(of_run)
 }
 
 /// The link to the task that was made last, or why none was.

@@ -169,6 +169,9 @@ impl LabPage {
 
     /// The same without a task that waits. A question needs no link: it has its own settings.
     fn in_sight(&self, session: &Session) -> (String, String) {
+        if let Some(own) = self.behind_counterexample() {
+            return own.clone();
+        }
         let is_measuring_a_question = self.show.tab == Tab::Many
             && (self.address.many.is_empty() || self.address.many.starts_with("question:"));
         let is_searched = self.runs.is_borrowed && self.runs.inquiry == Inquiry::OwnRun;

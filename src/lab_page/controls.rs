@@ -4,6 +4,7 @@
 //! What a user asks of it before then waits. The opening of *Play* has the [first steps](super::first_steps)
 //! meanwhile. Any other address is shown only with it.
 
+use super::steps::Step;
 use super::{LabPage, PageMsg, first_steps};
 use crate::guide::{Ask, Guide};
 use crate::session::{Msg, Session};
@@ -25,6 +26,8 @@ pub struct Controls {
     pub(super) follow: fn(&mut LabPage, &Context<LabPage>),
     pub(super) follow_tab: fn(&mut LabPage, &Context<LabPage>),
     pub(super) prepare: fn(&mut LabPage),
+    pub(super) load_fix: fn(&mut LabPage, &Context<LabPage>),
+    pub(super) fix_step: fn(&LabPage, &Context<LabPage>, Step) -> Vec<Tag>,
     pub(super) judge_on: fn(&mut Guide, &mut Session, &dyn Fn() -> bool) -> bool,
     pub(super) embed: Layout<Tag>,
     pub(super) side: Layout<Option<Vec<Html>>>,
@@ -39,8 +42,9 @@ pub struct Controls {
     pub(super) meanings: fn() -> Html,
 }
 
-/// The style of the other tabs.
-const STYLES: [&str; 4] = [
+/// The style of the last two steps, and of the other tabs.
+const STYLES: [&str; 5] = [
+    include_str!("../../style/fix.css"),
     include_str!("../../style/check.css"),
     include_str!("../../style/real.css"),
     include_str!("../../style/many.css"),
@@ -55,6 +59,8 @@ static CONTROLS: Chunk<&'static Controls> = chunk!(page_controls: &'static Contr
     follow: LabPage::follow_run,
     follow_tab: LabPage::follow_named_tab,
     prepare: LabPage::prepare,
+    load_fix: LabPage::load_fix,
+    fix_step: LabPage::fix_step,
     judge_on: Guide::judge_on,
     embed: LabPage::embed,
     side: LabPage::side_controls,

@@ -4,7 +4,7 @@
 //! drawn, and add the folds and the player. Any command but a request waits for them.
 
 use super::LabPage;
-use super::three_steps::Step;
+use super::steps::Step;
 use crate::session::Session;
 use crate::shell::styles;
 use crate::ui::lab_ref::LabRef;
@@ -37,7 +37,7 @@ static FIRST_STEPS: Chunk<&'static FirstSteps> = chunk!(page_steps: &'static Fir
 });
 
 impl FirstSteps {
-    /// The chunk, where it is here and the lab has the three steps. Its style is adopted.
+    /// The chunk, where it is here and the lab has the steps. Its style is adopted.
     pub fn here(lab: LabRef) -> Option<&'static FirstSteps> {
         lab.steps()
             .and(FIRST_STEPS.here())

@@ -3,10 +3,10 @@
 //! A story shows only on *Story*, and a task only on *Practice*: on the other tabs it waits. A user who changes the
 //! run of a story or of a question comes to *Play*.
 
-use super::three_steps::Step;
+use super::steps::Step;
 use super::{LabPage, LabPageProps, sharing};
 use crate::guide::{Ask, Guide, Mode};
-use crate::session::Msg;
+use crate::session::{Msg, Session};
 use crate::shell::browser;
 use crate::shell::route::{QUESTION, STORY, without_task};
 use crate::tabs::check::Inquiry;
@@ -177,10 +177,18 @@ impl LabPage {
         self.renew(ctx);
     }
 
-    /// The lesson scrolls to this section by itself. The page must not scroll to its top, which may come later.
-    pub(super) fn open_lesson_at(&mut self, section: &'static str) {
+    /// Opens the lesson at a place in “The code”. *Back* returns to the run.
+    pub(super) fn read_code(&mut self, ctx: &Context<Self>, place: lesson::Wanted) {
+        self.session.iter_mut().for_each(Session::skip_to_outcome);
+        self.keep_address();
+        self.choose(ctx, Tab::Lesson);
+        self.open_lesson_at(place);
+    }
+
+    /// The lesson scrolls to this place by itself. The page must not scroll to its top, which may come later.
+    fn open_lesson_at(&mut self, place: lesson::Wanted) {
         self.wanted = None;
-        lesson::open_at(Some(lesson::Wanted::Section(section)));
+        lesson::open_at(Some(place));
     }
 
     /// Opens a tab, and lets the guide show what belongs to it. The run stays, except for the story.
@@ -202,6 +210,9 @@ impl LabPage {
 
     /// Does what a person asks.
     pub(super) fn apply(&mut self, ctx: &Context<Self>, msg: Msg) {
+        if matches!(msg, Msg::Choose(_) | Msg::Break | Msg::Use(_) | Msg::Preset(_) | Msg::Reset) {
+            self.leave_counterexample();
+        }
         let is_request = |action: &str| self.session.as_ref().is_ok_and(|it| it.is_request(action));
         let msg = match msg {
             Msg::Act(action) if self.show.tab == Tab::Play && is_request(&action) => {
@@ -212,8 +223,16 @@ impl LabPage {
         let taken = match msg {
             Msg::Use(_) if self.show.tab == Tab::Play => Some(Step::Use),
             Msg::Break if self.show.tab == Tab::Play => Some(Step::Break),
+            Msg::Choose(_) if self.show.tab == Tab::Play => Some(Step::Fix),
             _ => None,
         };
+        if matches!(taken, Some(Step::Break | Step::Fix))
+            || matches!(msg, Msg::Preset(_) | Msg::StartAgain)
+        {
+            self.fixing.close();
+            self.steps.fold();
+            self.steps.heir = taken.map(|_| Step::Fix);
+        }
         let is_borrowed = self.runs.is_borrowed;
         if !is_borrowed && self.session.as_ref().is_ok_and(|it| self.guide.is_left_by(&msg, it)) {
             self.keep_address();
@@ -291,7 +310,7 @@ impl LabPage {
                 self.open(tab);
                 self.wanted = Some(TOP);
                 if tab == Tab::Lesson && !part.is_empty() {
-                    self.open_lesson_at(part);
+                    self.open_lesson_at(lesson::Wanted::Section(part));
                 }
                 browser::focus(&["#", tab.id()].concat());
             }

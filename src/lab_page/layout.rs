@@ -3,6 +3,7 @@
 
 use super::{LabPage, PageMsg};
 use crate::guide::{self, CurrentTask};
+use crate::panels::choices::choices;
 use crate::panels::offers::event_list;
 use crate::session::Session;
 use crate::share::{Embed, closing, lab_tools};
@@ -156,10 +157,24 @@ impl LabPage {
             .maybe(
                 task.has_user_actions.then(|| self.still(Part::Actions(self.show.buttons.clone()))),
             )
+            .maybe(self.task_choices(ctx, task))
             .maybe((!task.params.is_empty()).then(|| self.params(ctx)))
             .maybe(task.has_events.then(events))
             // While the picture replays a judged run, its laws would contradict the verdict.
             .maybe((!session.is_walking()).then(|| self.laws()))
+    }
+
+    /// The choices of *Fix it*, where they are the task.
+    fn task_choices(&self, ctx: &Context<Self>, task: &CurrentTask) -> Option<Tag> {
+        let (lab, reading) = (ctx.props().lab, &self.show.reading);
+        let spec = lab.fix().filter(|_| task.is_choice)?;
+        let outcome = reading.outcome.as_ref().filter(|it| it.is_final).map(|it| it.text.clone());
+        Some(
+            tag!(div, class: "task-choices")
+                .child(tag!(p).child(tag!(b).text(spec.form.question())))
+                .child(choices(spec, spec.chosen(lab.0, &reading.params), &|_| None, &self.on))
+                .child(tag!(p, role: "status").text(outcome)),
+        )
     }
 
     /// The system that is searched or measured: its preset and its parameters.

@@ -6,6 +6,8 @@ mod archive;
 mod controls;
 mod double_tap;
 mod first_steps;
+mod fix_steps;
+mod fixing;
 mod guided;
 mod layout;
 mod own_side;
@@ -15,7 +17,7 @@ mod runs;
 mod sharing;
 mod show;
 mod stage;
-mod three_steps;
+mod steps;
 
 use crate::guide::{self, Ask, Guide};
 use crate::player::keyboard::{self, Intent};
@@ -24,7 +26,7 @@ use crate::share::{Embed, Feedback, Told, Wanted};
 use crate::shell::masthead::unplayable;
 use crate::shell::{browser, help};
 use crate::tabs::many::{self, PageCommand};
-use crate::tabs::{check, code};
+use crate::tabs::{check, code, lesson};
 use crate::ui::lab_ref::LabRef;
 use crate::ui::tab_row::Tab;
 use address::Address;
@@ -88,7 +90,8 @@ pub struct LabPage {
     guide: Guide,
     overlay: guide::Overlay,
     runs: runs::Runs,
-    taken: three_steps::Taken,
+    steps: steps::Steps,
+    fixing: fixing::Fixing,
     address: Address,
     show: Show,
     on: Callback<Msg>,
@@ -136,8 +139,8 @@ pub enum PageMsg {
     Open(String),
     /// The lesson is wanted, at its section “The code”.
     ReadCode,
-    /// The third step of *Play* is wanted.
-    Prove,
+    /// Something happens in *Fix it* or *Prove it*.
+    Fix(fixing::FixMsg),
     /// The second step of *Play* is wanted, from *For real*.
     BreakAfterReal,
     /// Another tab is wanted.
@@ -188,7 +191,8 @@ impl Component for LabPage {
             guide: Guide::new(lab.0),
             overlay: guide::Overlay::default(),
             runs: runs::Runs::default(),
-            taken: three_steps::Taken::default(),
+            steps: steps::Steps::default(),
+            fixing: fixing::Fixing::default(),
             show: Show::new(session.as_ref().ok()),
             session,
             on,
@@ -297,6 +301,7 @@ impl Component for LabPage {
                 .and_then(|it| it.mark.as_deref());
             self.overlay.follow(&self.show.guided, yours, self.on_touch());
         }
+        self.pass_focus();
         if let Some(id) = self.wanted.take() {
             browser::scroll_to(id);
         }
@@ -329,14 +334,9 @@ impl LabPage {
             PageMsg::Story(command) => self.tell(ctx, command),
             PageMsg::Side(request) => self.grant_side(ctx, request),
             PageMsg::Choose(tab) => self.choose(ctx, tab),
-            PageMsg::Prove => self.prove(ctx),
+            PageMsg::Fix(msg) => self.fix(ctx, msg),
             PageMsg::BreakAfterReal => self.break_after_real(ctx),
-            PageMsg::ReadCode => {
-                session.skip_to_outcome();
-                self.keep_address();
-                self.choose(ctx, Tab::Lesson);
-                self.open_lesson_at(code::ID);
-            }
+            PageMsg::ReadCode => self.read_code(ctx, lesson::Wanted::Section(code::ID)),
             PageMsg::Check(command) => {
                 self.grant(command);
                 self.renew(ctx);
@@ -423,6 +423,9 @@ impl LabPage {
         let link = ctx.link().clone();
         let is_playing = session.is_playing();
         self.address.schedule(is_playing, move || link.send_message(PageMsg::Address));
+        if let Some(controls) = self.controls {
+            (controls.load_fix)(self, ctx);
+        }
         self.wake(ctx);
     }
 

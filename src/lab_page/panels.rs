@@ -39,7 +39,7 @@ impl LabPage {
     ) -> [Option<Html>; 4] {
         let (lab, chosen) = (ctx.props().lab, self.show.tab);
         let check = lab.card.check.map(|_| {
-            let next = self.next_lab(ctx).filter(|_| self.taken.next().is_none());
+            let next = self.next_lab(ctx).filter(|_| self.next_step().is_none());
             let onward = next.map(|next| Html::from(tag!(div, class: "onward-bar").child(next)));
             html! { <>{self.check_panel(ctx, session)}{onward}</> }
         });

@@ -1,4 +1,4 @@
-//! The column of the tab *Play*: the preset, the three steps or the ordinary actions, and all else in folds.
+//! The column of the tab *Play*: the preset, the four steps or the ordinary actions, and all else in folds.
 
 use super::{LabPage, PageMsg};
 use crate::guide::Mode;
@@ -32,9 +32,12 @@ impl LabPage {
     pub(super) fn play_controls(&self, ctx: &Context<Self>, session: &Session) -> Vec<Html> {
         let (lab, reading) = (ctx.props().lab, &self.show.reading);
         let log = Part::Log(reading.lines.clone(), reading.playhead.step);
-        let folds = tag!(div, class: "folds")
+        // These two would change a counterexample, and not the user's run.
+        let own = tag!(div, hidden: self.behind_counterexample().is_some())
             .child(self.faults(ctx))
-            .child(self.parameters(ctx, session))
+            .child(self.parameters(ctx, session));
+        let folds = tag!(div, class: "folds")
+            .child(own)
             .child(self.invariants())
             .child(fold("log", "Log", None, false).child(self.still(log)));
         let mut parts = self.steps_column(ctx, session);
@@ -49,12 +52,12 @@ impl LabPage {
         parts
     }
 
-    /// The preset, and the three steps or else the ordinary actions.
+    /// The preset, and the four steps or else the ordinary actions.
     pub(super) fn steps_column(&self, ctx: &Context<Self>, session: &Session) -> Vec<Html> {
         let lab = ctx.props().lab;
         let mut parts = vec![self.still(Part::Presets(lab, self.show.reading.preset))];
         match lab.steps() {
-            Some(steps) => parts.extend(self.three_steps(ctx, session, steps)),
+            Some(steps) => parts.extend(self.four_steps(ctx, session, steps)),
             None => parts.extend([
                 self.still(Part::Ordinary(lab, self.show.buttons.clone())),
                 self.guide_bar(ctx),
@@ -127,11 +130,11 @@ impl LabPage {
         tag!(div, class: "read-code").child(read).maybe(self.next_lab(ctx))
     }
 
-    /// The link to the next lab on the path, which has the accent colour after the three steps.
+    /// The link to the next lab on the path, which has the accent colour after the four steps.
     pub(super) fn next_lab(&self, ctx: &Context<Self>) -> Option<Tag> {
         let next = roles::after(ctx.props().lab.card.slug)?.card;
         let name = next.title.split([':', ',']).next().unwrap_or_default();
-        let class = self.taken.next().is_none().then_some("is-next");
+        let class = self.next_step().is_none().then_some("is-next");
         let link = tag!(a, href: Route::lab(next.slug).write() + "?tab=play", class: class);
         Some(link.text(["Next: ", name, " →"].concat()))
     }

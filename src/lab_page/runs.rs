@@ -2,15 +2,16 @@
 //!
 //! *Play*, *Practice*, *Many runs* and a user's own search share one run. A story and a question of *Check* borrow
 //! the stage for runs of their own. That run of *Play* waits meanwhile, and is back with the next of those tabs.
+//! So does a counterexample of *Prove it*, which plays on the tab *Play* itself.
 //! A run by hand waits in the same way on every tab that searches or measures. Its parameters stay on the stage.
 
 use super::LabPage;
 use crate::guide::{Ask, Mode};
-use crate::session::{Msg, SetAside};
+use crate::session::{Msg, Session, SetAside, Watch};
 use crate::tabs::check::{Asked, Heading, Inquiry, PageCommand};
 use crate::ui::tab_row::Tab;
 use kernel::link;
-use lab_kit::check::findings::From;
+use lab_kit::check::findings::{From, Order};
 use std::rc::Rc;
 
 /// The state of the tab *Check*, and the run of *Play* while it is not on the stage.
@@ -30,6 +31,8 @@ pub(super) struct Runs {
     pub(super) is_borrowed: bool,
     /// Whether the system of a run by hand is on the stage, under its own workload.
     pub(super) is_stand_in: bool,
+    /// What the address said of the run of *Play*, when a counterexample of *Prove it* took the stage.
+    proved: Option<(String, String)>,
     /// The run that a user has chosen or changed in *Play*.
     waiting: Option<SetAside>,
 }
@@ -147,6 +150,46 @@ impl LabPage {
         }
     }
 
+    /// What the address says of the run of *Play*, while a counterexample of *Prove it* has the stage.
+    pub(super) fn behind_counterexample(&self) -> Option<&(String, String)> {
+        self.runs.proved.as_ref().filter(|_| self.runs.is_borrowed && self.show.tab == Tab::Play)
+    }
+
+    /// Plays such a counterexample.
+    pub(super) fn show_counterexample(&mut self, watch: Watch, heading: Heading) {
+        self.session.iter_mut().for_each(Session::skip_to_outcome);
+        self.runs.proved = self.session.as_ref().ok().map(|session| self.guide.address(session));
+        self.set_play_aside();
+        if let Ok(session) = &mut self.session {
+            self.guide.apply(Msg::Watch(watch), session);
+        }
+        (self.runs.is_borrowed, self.runs.heading) = (true, Some(heading));
+    }
+
+    /// Brings the run of *Play* back from behind it.
+    pub(super) fn leave_counterexample(&mut self) {
+        if self.behind_counterexample().is_some() {
+            self.bring_play_back();
+        }
+    }
+
+    /// Repeats the search of *Prove it* for the tab *Check*.
+    pub(super) fn search_as_ordered(&mut self, order: Order) {
+        self.bring_play_back();
+        self.borrow_stage(Inquiry::OwnRun);
+        let (number, link) =
+            (self.runs.asked.as_ref().map_or(0, |asked| asked.number) + 1, order.link.clone());
+        if let Ok(session) = &mut self.session {
+            session.apply(Msg::Watch(Watch {
+                link: link.clone(),
+                first: u64::MAX,
+                note: String::new(),
+            }));
+        }
+        self.runs.asked =
+            Some(Rc::new(Asked { number, link, from: From::Start, step: 0, order: Some(order) }));
+    }
+
     /// Makes the run on the stage that of *Play*.
     pub(super) fn take_over_stage(&mut self) {
         (self.runs.is_borrowed, self.runs.is_stand_in, self.runs.heading) = (false, false, None);
@@ -157,7 +200,7 @@ impl LabPage {
         let number = self.runs.asked.as_ref().map_or(0, |asked| asked.number) + 1;
         let link = link::write(session.entry().params, session.run());
         let step = session.run().playhead().step;
-        self.runs.asked = Some(Rc::new(Asked { number, link, from, step }));
+        self.runs.asked = Some(Rc::new(Asked { number, link, from, step, order: None }));
     }
 
     fn borrow_stage(&mut self, inquiry: Inquiry) {

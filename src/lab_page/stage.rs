@@ -1,6 +1,8 @@
 //! The picture of the run, its player, and what the tab *Play* has below them.
 
+use super::fixing::FixMsg;
 use super::play_column::fold;
+use super::steps::Step;
 use super::{LabPage, PageMsg};
 use crate::guide::Mode;
 use crate::panels::data::OwnData;
@@ -51,7 +53,8 @@ impl LabPage {
 
     /// What the picture of a question shows, and what its latest step did.
     pub(super) fn heading(&self, ctx: &Context<Self>, session: &Session) -> Option<Tag> {
-        let is_shown = self.show.tab == Tab::Check && self.runs.is_borrowed;
+        let is_in_play = self.behind_counterexample().is_some();
+        let is_shown = is_in_play || self.show.tab == Tab::Check && self.runs.is_borrowed;
         let Heading { title, ending, is_safe } = self.runs.heading.clone().unwrap_or_default();
         let reading = &self.show.reading;
         let is_there = session.journey().is_none();
@@ -64,13 +67,19 @@ impl LabPage {
             }
             _ => tag!(p),
         };
-        let play_on = tag!(button, class: "plain")
-            .clicked(ctx.link().callback(|_| PageMsg::Check(PageCommand::PlayOn)))
-            .text("Play on from here");
+        let way_on = ctx.link().callback(move |_| match is_in_play {
+            true => PageMsg::Fix(FixMsg::Open(Step::Fix)),
+            false => PageMsg::Check(PageCommand::PlayOn),
+        });
+        let way_on = tag!(button, class: "plain").clicked(way_on).text(if is_in_play {
+            "Back to my run"
+        } else {
+            "Play on from here"
+        });
         is_shown.then(|| {
             tag!(div, class: "stage-heading")
                 .child(tag!(div).child(title))
-                .child(play_on)
+                .child(way_on)
                 .child(said)
         })
     }

@@ -1,6 +1,7 @@
 //! The panels around a lab's picture.
 
 pub mod actions;
+pub mod choices;
 pub mod data;
 pub mod figures;
 pub mod laws;
@@ -12,3 +13,4 @@ pub mod params;
 pub mod presets;
 pub mod requests;
 mod typed;
+pub mod verdict;

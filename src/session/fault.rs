@@ -42,8 +42,12 @@ impl Session {
     /// Injects the lab's fault, or says that there is none.
     pub(super) fn break_it(&mut self) {
         let Some((fault, restarts)) = self.fault() else { return self.inject_fault() };
+        let naive = self.naive_params();
         if restarts {
             self.start_again();
+        }
+        if let Some(params) = naive {
+            return self.break_under(params);
         }
         let first = self.begin_press();
         if let Err(why) = fault.take(&mut self.run) {
@@ -51,6 +55,7 @@ impl Session {
         }
         (self.is_home, self.original, self.typed) = (false, None, None);
         self.show_outcome(first);
+        self.incident.take();
     }
 
     /// A verdict leaves a run at its end, so that plays again.

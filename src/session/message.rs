@@ -53,6 +53,8 @@ pub enum Msg {
     Event(u64, Handling),
     /// Injects the lab's fault.
     Break,
+    /// Makes a choice of *Fix it*, by its index.
+    Choose(usize),
     /// Repairs what is broken.
     Repair,
     /// Makes a ghost the present branch.

@@ -6,6 +6,7 @@
 mod aside;
 mod by_hand;
 mod caption;
+mod choice;
 mod fault;
 mod message;
 mod notice;
@@ -34,10 +35,12 @@ pub use walk::Watch;
 
 use kernel::machine::ActionOffer;
 use kernel::{Halt, Machine, Run, Span, Time, UserAction};
+use lab_kit::play::Incident;
 use lab_kit::view::workspace::Workspace;
 use lab_kit::{Data, Entry, Unbuildable};
 use notice::Notices;
 use opening::{Journey, Parked};
+use std::cell::RefCell;
 use walk::{Playing, Walk};
 
 /// Steps between two looks at the clock while a run plays.
@@ -81,6 +84,8 @@ pub struct Session {
     pressed: Option<(u64, u64)>,
     /// The user's actions as they were made, while the run has only been rewritten since.
     original: Option<rewrite::Original>,
+    /// The branch in which the latest *Break it* was looked for, and what was found.
+    incident: RefCell<Option<(u64, Option<Incident>)>>,
     /// Whether nothing happens at the start of the run until a user acts.
     starts_idle: bool,
     /// The milliseconds since 1970.
@@ -144,6 +149,7 @@ impl Session {
             typed: None,
             pressed: None,
             original: None,
+            incident: RefCell::default(),
             clock: None,
             autoplay: Autoplay::Starts,
             is_playing: true,
@@ -227,6 +233,7 @@ impl Session {
         match msg {
             Msg::Preset(_) | Msg::Reset | Msg::StartAgain => !self.is_home,
             Msg::Break => self.fault().is_some_and(|(_, restarts)| restarts),
+            Msg::Choose(_) => self.steps().is_none(),
             Msg::Follow(_) | Msg::Watch(_) => true,
             _ => false,
         }
@@ -298,6 +305,7 @@ impl Session {
             Msg::UserAction(user_action) => self.take(user_action),
             Msg::Event(number, handling) => self.handle(number, handling),
             Msg::Break => self.break_it(),
+            Msg::Choose(nth) => self.choose(nth),
             Msg::Revive(ghost) => {
                 self.branch += 1;
                 self.sought(|run| run.revive(ghost).map(|_| ()));

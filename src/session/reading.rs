@@ -28,11 +28,11 @@ pub struct Reading {
     pub actions: Rc<[ActionOffer]>,
     /// The action of each ordinary button, where one is possible.
     pub ordinary: Vec<Option<ActionOffer>>,
-    /// The action that repairs what is broken, in a run with the three steps.
+    /// The action that repairs what is broken, in a run with the steps.
     pub repair: Option<ActionOffer>,
     /// What stands above the picture.
     pub caption: Caption,
-    /// What has become of the user's latest request, in a run with the three steps.
+    /// What has become of the user's latest request, in a run with the steps.
     pub outcome: Option<Outcome>,
     /// The properties that this request has violated, once it has its result.
     pub violated: Vec<String>,

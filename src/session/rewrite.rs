@@ -28,14 +28,23 @@ impl Session {
         let mut recipe = Recipe { inputs: Vec::new(), ..self.run.recipe().clone() };
         let before = recipe.clone();
         change(&mut recipe);
-        if recipe == before {
-            return;
+        if recipe != before {
+            self.replay_as(recipe, false);
         }
+    }
+
+    /// Starts a recipe with the user's actions. Where it `needs_fault` and they have none, *Break it* follows them.
+    pub(super) fn replay_as(&mut self, mut recipe: Recipe, needs_fault: bool) {
         let start = match self.entry.machine(&recipe, self.data.as_ref()) {
             Ok(start) => start,
             Err(why) => return self.notices.push(Notice::error(why)),
         };
-        let original = self.original.take().unwrap_or_else(|| self.read_original());
+        let mut original = self.original.take().unwrap_or_else(|| self.read_original());
+        if let Some(presses) =
+            original.presses.as_mut().filter(|it| needs_fault && it.iter().all(|it| !it.is_fault))
+        {
+            presses.push(Press::fault(self.typed.take()));
+        }
         let (mut replayed, mut changed) = (history::Replayed::default(), Vec::new());
         recipe.inputs =
             match original.presses.as_ref().filter(|_| self.entry.waits_for_user(&*start)) {
@@ -45,6 +54,7 @@ impl Session {
                     changed =
                         history::presses(self.entry, &*run.machine_at(0), &run.recipe().inputs);
                     changed.retain(|new| presses.iter().all(|old| old.label != new.label));
+                    changed.retain(|new| !(needs_fault && new.is_fault));
                     run.recipe().inputs.clone()
                 }
                 None => original.inputs.iter().map(|(input, _)| input.clone()).collect(),

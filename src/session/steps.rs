@@ -1,4 +1,4 @@
-//! The three steps in a run that waits for the user. Each press is played to its outcome at once, and the way there is
+//! The steps of *Play* in a run that waits for the user. Each press is played to its outcome at once, and the way there is
 //! then shown.
 
 use super::{Autoplay, Msg, Session};

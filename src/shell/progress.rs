@@ -4,8 +4,8 @@ use crate::shell::browser;
 
 /// The story was followed to its end.
 pub const STORY: &str = "story";
-/// The three steps of *Play* were taken.
-pub const STEPS: [&str; 3] = ["used", "broken", "proved"];
+/// The steps of *Play* were taken.
+pub const STEPS: [&str; 4] = ["used", "broken", "fixed", "proved"];
 /// Before the key of a challenge that was solved.
 pub const TASK: &str = "task-";
 
@@ -28,9 +28,9 @@ impl Progress {
         self.0.split(' ').any(|done| done == what)
     }
 
-    /// Whether the lab counts on the path: after its three steps, or after its story.
+    /// Whether the lab counts on the path: after the last step of *Play*, or after its story.
     pub fn is_complete(&self) -> bool {
-        self.has(STORY) || STEPS.iter().all(|step| self.has(step))
+        self.has(STORY) || self.has(STEPS[3])
     }
 
     /// How many challenges were solved.

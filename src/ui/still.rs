@@ -102,7 +102,7 @@ pub fn draw_story(part: &Part, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// Draws those, and the parts of the three steps.
+/// Draws those, and the parts of the steps.
 pub fn draw_steps(part: &Part, on: &Callback<Msg>) -> Html {
     match part {
         Part::Presets(lab, chosen) => presets(*lab, *chosen, false, on),

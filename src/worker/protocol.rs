@@ -2,6 +2,7 @@
 
 use lab_kit::check::findings::{Count, Findings, Order};
 use lab_kit::check::scope::ticks::BrokenInRun;
+use lab_kit::fix::Report;
 use serde::{Deserialize, Serialize};
 
 /// From the page.
@@ -15,6 +16,8 @@ pub enum WorkOrder {
     Measure(Piece),
     /// A row of the list of numbers: its lab, and its task as [`labs::comparisons::Task::write`] has it.
     Compute(String, String),
+    /// The verdict of *Prove it*: its lab, and the values of the parameters.
+    Examine(String, Vec<i64>),
 }
 
 /// What bounds a search beside its order.
@@ -43,7 +46,7 @@ impl WorkOrder {
         match self {
             WorkOrder::Search(order, _) | WorkOrder::Play(order, ..) => &order.slug,
             WorkOrder::Measure(piece) => &piece.slug,
-            WorkOrder::Compute(slug, _) => slug,
+            WorkOrder::Compute(slug, _) | WorkOrder::Examine(slug, _) => slug,
         }
     }
 }
@@ -63,6 +66,8 @@ pub enum Reply {
     Measured(Measured),
     /// A row of the list of numbers is computed: its value in words, and the milliseconds that it took.
     Computed(String, u32),
+    /// These values of the parameters have this verdict.
+    Examined(Vec<i64>, Box<Report>),
     /// The order could not be carried out, and why.
     Failed(String),
 }

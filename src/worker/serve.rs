@@ -8,6 +8,7 @@ use kernel::check::Memory;
 use lab_kit::check::findings::{Count, Order};
 use lab_kit::check::job::Job;
 use lab_kit::check::scope::ticks;
+use lab_kit::fix::Examination;
 use lab_kit::web::real::Work;
 use lab_kit::{Chunk, Entry, Listing, Missing, chunk};
 use labs::comparisons::Task;
@@ -22,6 +23,8 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 const NODES_PER_LOOK: u32 = 32;
 /// How often the page hears how far the search is, in milliseconds.
 const PROGRESS_MS: f64 = 100.0;
+/// The search of *Prove it* ends after so many milliseconds, or at so many bytes.
+const EXAMINE_MAX: (f64, u64) = (15_000.0, 512 << 20);
 
 /// How to search and to compute a row of numbers, which comes with the first of them.
 static SEARCH: Chunk<Searching> = chunk!(worker_search: Searching = (search, compute, play));
@@ -137,6 +140,9 @@ async fn run(work_order: &WorkOrder, bench: &RefCell<Option<Bench>>) {
         WorkOrder::Compute(slug, task) => {
             bring_search(slug).await.map(|(_, compute, _)| compute(slug, task)).err()
         }
+        WorkOrder::Examine(slug, params) => {
+            return post(&examine(slug, params).await.unwrap_or_else(Reply::Failed));
+        }
         WorkOrder::Measure(piece) => {
             let measure = MEASURE.load(|_| ()).await;
             measure.map(|measure| measure(piece, &mut bench.borrow_mut())).err()
@@ -181,6 +187,17 @@ fn search(order: &Order, bounds: Bounds) {
     let mut findings = job.findings(elapsed_ms);
     findings.count.bytes = memory();
     post(&Reply::Done(findings));
+}
+
+/// Judges a learner's system. To cancel that, the page ends the worker.
+async fn examine(slug: &str, params: &[i64]) -> Result<Reply, String> {
+    let entry = labs::find(slug).ok_or_else(|| format!("there is no lab “{slug}”"))?;
+    let (ms, limit) = EXAMINE_MAX;
+    let mut examination =
+        Examination::begin(entry, params, Some(Memory { limit, used: memory })).await?;
+    let end = now_ms() + ms;
+    while examination.advance() && now_ms() < end {}
+    Ok(Reply::Examined(params.to_vec(), Box::new(examination.report())))
 }
 
 /// Plays the settings of a search, and reports the ticked laws that break.

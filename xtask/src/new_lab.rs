@@ -36,7 +36,7 @@ pub fn new_lab(project: &Project, slug: &str, chapter: Option<&str>) -> Result<(
     }
     fs::write(&list, listed)?;
     run::run(project.cargo().args(["fmt", "--package", &format!("labs_{chapter}")]))?;
-    for tests in [["golden", ""], ["labs", "golden_names_stay"], ["labs", "minutes_match"]] {
+    for tests in [["golden", ""], ["labs", "golden_"], ["labs", "minutes_match"]] {
         let mut cargo = crate::test::lab_tests(project, chapter);
         cargo.arg("--test").args(tests).env("LAB", slug).env(crate::test::update::VARIABLE, "1");
         run::run(&mut cargo)?;

@@ -13,8 +13,9 @@ const RECORD: &str = ".chunks.json";
 const PARTS: [&str; 2] = ["page_", "worker_"];
 
 /// ... and what a lab does for real, its charts, tools and search, which are wanted once the lab itself is here.
-const OF_LAB: [&str; 12] = [
+const OF_LAB: [&str; 13] = [
     "real_",
+    "page_fix_",
     "page_board_",
     "page_live_",
     "page_judge_",

@@ -360,8 +360,10 @@ impl CheckTab {
 
     fn bounds(&self, task: Task) -> Bounds {
         let is_small = self.searched.as_ref().is_some_and(|searched| searched.small.is_some());
+        let is_up_to_horizon = self.searched.as_ref().is_some_and(|it| it.is_up_to_horizon);
         let system = match task {
             Task::Question(_) => System::OfQuestion,
+            Task::Search | Task::FollowUp if is_up_to_horizon => System::OfQuestion,
             Task::Search | Task::FollowUp if is_small => System::Small,
             _ => System::Linked,
         };

@@ -4,7 +4,7 @@ use crate::session::{Msg, Watch};
 use crate::ui::lab_ref::LabRef;
 use kernel::model::Allowance;
 use kernel::{Budgets, Interchangeable, LawInfo};
-use lab_kit::check::findings::From;
+use lab_kit::check::findings::{From, Order};
 use lab_kit::check::scope::default_limits;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -20,6 +20,8 @@ pub struct Asked {
     pub from: From,
     /// The step that the run shows.
     pub step: u64,
+    /// The search of *Prove it*, where that is to be repeated as it is.
+    pub order: Option<Order>,
 }
 
 /// What the tab asks.

@@ -2,6 +2,7 @@
 
 use super::plan::Plan;
 use super::props::{Asked, CheckProps};
+use kernel::Recipe;
 use lab_kit::Entry;
 use lab_kit::check::Small;
 use lab_kit::check::findings::{From, Order};
@@ -19,6 +20,8 @@ pub struct Searched {
     pub params: Vec<i64>,
     /// The digest of its text, where the user has written one.
     pub document: Option<u64>,
+    /// Whether the model's horizon is one of its bounds.
+    pub is_up_to_horizon: bool,
     first_step: u64,
 }
 
@@ -26,6 +29,20 @@ impl Searched {
     /// The search of the run on the stage, under the form's plan.
     pub fn new(props: &CheckProps, plan: &Plan, asked: &Asked) -> Searched {
         let entry = props.lab.0;
+        if let Some(order) = asked.order.clone()
+            && let Ok(Recipe { params, .. }) = entry.begin(&order.link)
+        {
+            let unrelated = entry.unrelated(&params, None);
+            return Searched {
+                order,
+                small: None,
+                unrelated,
+                params,
+                document: None,
+                is_up_to_horizon: true,
+                first_step: 0,
+            };
+        }
         let small = entry.check.small.filter(|_| plan.is_small && asked.from == From::Start);
         let params = props.searched_params(small.is_some());
         let first_step = if asked.from == From::Start { 0 } else { asked.step };
@@ -41,7 +58,7 @@ impl Searched {
             ..Order::new(entry.card.slug, asked.link.clone())
         };
         let (document, unrelated) = (props.document, entry.unrelated(&params, props.document));
-        Searched { order, small, unrelated, params, document, first_step }
+        Searched { order, small, unrelated, params, document, is_up_to_horizon: false, first_step }
     }
 
     /// The scope of its verdict.

@@ -113,6 +113,8 @@ pub enum Wanted {
     Section(&'static str),
     /// The paragraph that has this sentence.
     Sentence(&'static str),
+    /// The line of “The code” that has the note with this number.
+    Line(u8),
 }
 
 thread_local! {
@@ -125,14 +127,17 @@ pub fn open_at(place: Option<Wanted>) {
 }
 
 fn show_wanted() -> Option<()> {
-    let sentence = match WANTED.take()? {
+    let paragraph = match WANTED.take()? {
         Wanted::Section(id) => return show_section(id),
-        Wanted::Sentence(sentence) => sentence.replace('`', ""),
+        Wanted::Line(note) => browser::find(&format!("#app .excerpt mark[data-note='{note}']"))?,
+        Wanted::Sentence(sentence) => {
+            let sentence = sentence.replace('`', "");
+            browser::find_all("#app .lesson-text :is(p, li)").into_iter().find(|it| {
+                it.text_content()
+                    .is_some_and(|text| text.replace('\u{a0}', " ").contains(&sentence))
+            })?
+        }
     };
-    let mut paragraphs = browser::find_all("#app .lesson-text :is(p, li)").into_iter();
-    let paragraph = paragraphs.find(|it| {
-        it.text_content().is_some_and(|text| text.replace('\u{a0}', " ").contains(&sentence))
-    })?;
     paragraph.set_id("matched");
     while let Ok(Some(fold)) = paragraph.closest("details:not([open])") {
         fold.set_attribute("open", "").ok()?;

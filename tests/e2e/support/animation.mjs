@@ -1,4 +1,4 @@
-// The animation of the README: two-phase commit is used, broken and proved. The page runs on the studio's clock.
+// The animation of the README: two-phase commit is used, broken, fixed and checked. The page runs on the studio's clock.
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
 
@@ -28,13 +28,14 @@ function drawPointer() {
   ["pointermove", "pointerdown", "pointerup"].forEach((type) => addEventListener(type, follow, true));
 }
 
-// Plays the three steps. `shoot` takes a frame that stands for so many milliseconds.
+// Plays the four steps. `shoot` takes a frame that stands for so many milliseconds.
 async function perform(page, shoot) {
   const has = (selector) => page.evaluate((it) => document.querySelector(it) !== null, selector);
   let mouse = { x: 330, y: 330 };
 
-  async function press(step) {
-    const box = await page.locator(`[data-step=${step}] button`).first().boundingBox();
+  async function press(step, hasText = "") {
+    await until(page, (it) => document.querySelector(it), `[data-step=${step}] button:not(.unfold)`);
+    const box = await page.locator(`[data-step=${step}] button`, { hasText }).first().boundingBox();
     // The pointer rests in a corner of the button, where it covers no word.
     const [from, to] = [mouse, { x: box.x + box.width - 8, y: box.y + box.height - 8 }];
     for (let frame = 1; frame <= GLIDE.frames; frame += 1) {
@@ -48,8 +49,8 @@ async function perform(page, shoot) {
     await page.mouse.up();
   }
 
-  async function request(step, readingMs) {
-    await press(step);
+  async function request(step, readingMs, hasText) {
+    await press(step, hasText);
     await until(page, (it) => document.querySelector(it), `[data-step=${step}][data-done]`);
     while (await has(".transport [aria-label=Pause]")) {
       await playFor(page, REQUEST.playedMs);
@@ -66,9 +67,10 @@ async function perform(page, shoot) {
   await shoot(1100);
   await request("use", 3500);
   await request("break", 5500);
+  await request("fix", 4500, /timeout/);
   await press("prove");
   // The search takes real time, so the next frame is the end of its counterexample.
-  await until(page, () => document.querySelector(".answer[data-done]"));
+  await until(page, () => document.querySelector(".verdict p"));
   while (!(await has(".stage-heading p.tone-lost"))) {
     await playFor(page, 500);
   }

@@ -44,6 +44,11 @@ function openFolds() {
       fold.open ||= !opened.has(fold);
       opened.add(fold);
     }
+    // Opening a step of Play would close a verdict.
+    const hasVerdict = document.querySelector("[data-step=prove] :is(.verdict p, [aria-disabled])");
+    if (!globalThis.keepsFolds && !hasVerdict) {
+      document.querySelector(":is([data-step=use], [data-step=break]) > .unfold")?.dispatchEvent(new Event("click", { bubbles: true }));
+    }
   });
   observer.observe(document, { childList: true, subtree: true });
 }

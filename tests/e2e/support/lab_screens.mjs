@@ -136,7 +136,7 @@ async function playWide(page) {
 async function breakOnPhone(page) {
   // A board stays in sight, and has its player below the sheet of steps.
   await page.locator(".wb-time + .transport").evaluateAll((players) => players[0]?.scrollIntoView({ block: "end" }));
-  // With the three steps, the player stands below them.
+  // With the four steps, the player stands below them.
   const hasSteps = (await page.locator(".play-step").count()) > 0;
   const controls = ["Copy link", "Menu", ...(hasSteps ? [] : ["Play"])].map((name) => button(page, name));
   const fault = page.getByRole("button", { name: /^Break it($|:)/ });

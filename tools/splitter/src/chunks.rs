@@ -74,8 +74,9 @@ const STORY_WEIGHT: usize = 5;
 const LARGE_STORY_WEIGHT: usize = 30;
 
 /// What only one lab needs is called like the lab, behind one of these.
-const OF_LAB: [&str; 11] = [
+const OF_LAB: [&str; 12] = [
     "real_",
+    "page_fix_",
     "page_board_",
     "page_live_",
     "page_judge_",

@@ -45,6 +45,7 @@ const MAIN_PATHS: [&[&str]; 3] = [
     &[
         "usage",
         "presses",
+        "fix_it",
         "interview",
         "interview_board",
         "on_call",

@@ -1,4 +1,4 @@
-//! A user of the three steps of *Play*, for the tests of a lab's sentences.
+//! A user of the steps of *Play*, for the tests of a lab's sentences.
 
 use crate::{Entry, Listed};
 use kernel::{Run, UserAction};

@@ -147,7 +147,7 @@ impl Moment {
         value: &'static str,
     ) -> Result<(), String> {
         let run = &mut self.run;
-        let steps = || lab.steps().ok_or("this lab has not the three steps of Play");
+        let steps = || lab.steps().ok_or("this lab has not the steps of Play");
         match key {
             "Do" => Go::Do(value).take(lab, run)?,
             "Press" => {

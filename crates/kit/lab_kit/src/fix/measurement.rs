@@ -1,5 +1,6 @@
 //! Many runs as the judge of a choice. All choices get the same seeds.
 
+use super::examination::Work;
 use super::system::System;
 use super::{FixSpec, Form, Report, Row, Standing};
 use crate::Entry;
@@ -7,7 +8,7 @@ use crate::measure::numbers::counted;
 use crate::measure::sheet::Sheet;
 use crate::question::{Measure, Quantity};
 use kernel::Machine;
-use kernel::sweep::{Chunk, Length, Plan, Table, Work};
+use kernel::sweep::{self, Chunk, Length, Plan, Table};
 
 /// A measurement of the harm of *Break it*.
 #[derive(Clone, Copy, Debug)]
@@ -123,15 +124,17 @@ impl Measuring {
         let system = System::new(entry, spec, (scene, words), params)?.words;
         Ok(Measuring { entry, measurement, system, candidates, done: 0 })
     }
+}
 
-    /// Plays one run of each system in turn; false when all are done.
-    pub fn advance(&mut self) -> bool {
+impl Work for Measuring {
+    /// Plays one run, of each system in turn.
+    fn advance(&mut self) -> bool {
         let count = self.candidates.len() as u32;
         if self.done < count * self.measurement.seeds {
             let Candidate { plan, table, machine, .. } =
                 &mut self.candidates[(self.done % count) as usize];
             let chunk = Chunk { point: 0, first: self.done / count, runs: 1 };
-            let mut work = Work::new(plan, chunk, &**machine);
+            let mut work = sweep::Work::new(plan, chunk, &**machine);
             while !work.advance(u64::MAX) {}
             table.put(chunk, &work.finish());
             self.done += 1;
@@ -139,7 +142,7 @@ impl Measuring {
         self.done < count * self.measurement.seeds
     }
 
-    pub fn report(self) -> Report {
+    fn report(self: Box<Self>) -> Report {
         let Measurement { quantity, measure, target, price, .. } = self.measurement;
         let mean = |it: &Candidate, measure: Measure, quantity: Quantity| {
             let sheet = Sheet::new(self.entry, &it.plan, &it.table, &*it.machine);
@@ -178,12 +181,16 @@ impl Measuring {
         let limit = price.and_then(|price| Some(price.limit?.write(price.quantity)));
         let targets =
             Vec::from_iter([target.write(quantity)].into_iter().chain(limit)).join(", and ");
+        let measured = own.map(|row| match &*row.price {
+            "" => row.value.clone(),
+            price => format!("{} ({price})", row.value),
+        });
         let runs = counted(u64::from(self.done) / rows.len() as u64, "run");
         Report {
             standing,
             headline: format!(
                 "Measured: {}. It {}.",
-                own.map_or("–", |row| &row.value),
+                measured.unwrap_or_default(),
                 standing.label()
             ),
             scope: format!(

@@ -1,5 +1,6 @@
 //! Model checking as the judge of a choice.
 
+use super::examination::Work;
 use super::system::System;
 use super::{FixSpec, Report, Standing};
 use crate::Entry;
@@ -14,6 +15,8 @@ use kernel::{Budgets, FaultRates, Kind, Recipe, link};
 
 /// The limit on the states of a search.
 const STATES: u64 = 500_000;
+/// The states of one slice. One state of a large model may take a millisecond.
+const STATES_AT_ONCE: u32 = 32;
 
 /// A search for the harm of *Break it*, and for a violation of any other property.
 #[derive(Clone, Copy, Debug)]
@@ -46,7 +49,7 @@ pub(super) struct Searching {
     proof: Proof,
     system: System,
     search: Search,
-    pub job: Job,
+    job: Job,
 }
 
 impl Searching {
@@ -79,7 +82,25 @@ impl Searching {
         Ok(Searching { entry, proof, system, search, job })
     }
 
-    pub fn report(mut self) -> Report {
+    fn scope(&self) -> String {
+        let limits = &self.search.order.limits;
+        let faults = Vec::from_iter(budgets(self.entry).iter().filter_map(|budget| {
+            (budget.is_fault && budget.limit(limits) > 0)
+                .then(|| budget.count(budget.limit(limits)))
+        }));
+        match faults.is_empty() {
+            true => format!("For {}.", self.system.words),
+            false => format!("For {}, with up to {}.", self.system.words, list(&faults)),
+        }
+    }
+}
+
+impl Work for Searching {
+    fn advance(&mut self) -> bool {
+        self.job.advance(STATES_AT_ONCE)
+    }
+
+    fn report(mut self: Box<Self>) -> Report {
         let (laws, unrelated, findings) =
             (self.job.laws(), self.job.unrelated(), self.job.findings(0));
         let found = laws.iter().zip(&findings.laws).filter_map(|(law, answer)| match answer {
@@ -134,18 +155,6 @@ impl Searching {
             states: findings.count.distinct,
             order: Some(self.search.order),
             ..Report::default()
-        }
-    }
-
-    fn scope(&self) -> String {
-        let limits = &self.search.order.limits;
-        let faults = Vec::from_iter(budgets(self.entry).iter().filter_map(|budget| {
-            (budget.is_fault && budget.limit(limits) > 0)
-                .then(|| budget.count(budget.limit(limits)))
-        }));
-        match faults.is_empty() {
-            true => format!("For {}.", self.system.words),
-            false => format!("For {}, with up to {}.", self.system.words, list(&faults)),
         }
     }
 }

@@ -9,13 +9,15 @@
 //!
 //! A task on a text is `KEY.START`, with the lab's key for its text, such as `design`. The text names the goals.
 //!
+//! A task to make one of the choices of *Fix it* is `choose.START`. Its start has the fault.
+//!
 //! `titled.TITLE.WORDS.` may stand before any of these. Title and words are in Base64 too.
 
-use super::{Challenge, Goal, Judging, Outcome, Task};
+use super::{Challenge, Goal, Judging, Outcome, Task, choice_task};
 use crate::Entry;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
-use kernel::{Kind, LawInfo, Recipe, link};
+use kernel::{Kind, LawInfo, Recipe, Run, link};
 
 /// So many steps after the last action of its start, a teacher's task is judged.
 const STEPS_AFTER: u64 = 1_000;
@@ -24,6 +26,9 @@ const START_MAX: u64 = 20_000;
 
 /// The first part of a code with a title.
 const TITLED: &str = "titled";
+
+/// The first part of the code of a task with the choices of *Fix it*.
+const CHOOSE: &str = "choose";
 
 fn text(coded: &str) -> Option<String> {
     String::from_utf8(BASE64.decode(coded).ok()?).ok()
@@ -103,21 +108,34 @@ impl Assignment {
             format!("the task is damaged, or it is none of this lab's: {}", keys.join(", "))
         };
 
-        if let Some((key, from)) =
-            code.split_once('.').filter(|it| Some(it.0) == entry.input.document)
-        {
+        let is_kind =
+            |kind| Some(kind) == entry.input.document || kind == CHOOSE && entry.steps().is_some();
+        if let Some((kind, from)) = code.split_once('.').filter(|it| is_kind(it.0)) {
             let from = text(from).filter(|from| from.contains("&fp=")).ok_or_else(unknown)?;
-            entry.run(&from)?;
+            let last = entry.run(&from)?.recipe().inputs.last().map_or(0, |input| input.step);
+            let (ask, may, steps) = match kind {
+                CHOOSE if last > START_MAX => return Err(unknown()),
+                CHOOSE => (
+                    "Look at the fault, and make one choice.".to_owned(),
+                    choice_task::MOVE.to_owned(),
+                    last + STEPS_AFTER,
+                ),
+                key => (
+                    ["Change the ", key, " so that it meets its goals."].concat(),
+                    [key, "="].concat(),
+                    u64::MAX,
+                ),
+            };
             return Ok(Assignment {
                 code: code.to_owned(),
-                ask: ["Change the ", key, " so that it meets its goals."].concat(),
+                ask,
                 challenge: None,
                 preface: Default::default(),
                 from,
                 goals: Vec::new(),
-                may: vec![[key, "="].concat()],
+                may: vec![may],
                 moves: 1,
-                steps: u64::MAX,
+                steps,
             });
         }
         let [kind, moves, nth, name, from] = code.splitn(5, '.').collect::<Vec<_>>()[..] else {
@@ -208,7 +226,22 @@ impl Assignment {
         }
         let of = |kind| Assignment::read(entry, &format!("{kind}.{moves}.{law}.{name}.{from}"));
         let cause = of("cause")?;
-        if cause.judge(entry, recipe)?.is_solved() { of("prevent") } else { Ok(cause) }
+        let is_violated = cause.with(|task| task.judge(entry, recipe))?.is_solved();
+        if is_violated { of("prevent") } else { Ok(cause) }
+    }
+
+    /// The task to make one of the choices of *Fix it*. It starts with a run that has the fault.
+    ///
+    /// # Errors
+    /// When the lab has no such step.
+    pub fn set_choices(entry: &Entry, start: &Run) -> Result<Assignment, String> {
+        let from = BASE64.encode(link::write(entry.params, start));
+        Assignment::read(entry, &[CHOOSE, ".", &from].concat())
+    }
+
+    /// Whether its solution is one of those choices.
+    pub fn is_choice(&self) -> bool {
+        self.may == [choice_task::MOVE]
     }
 
     /// The task to change the text of a recipe so that it meets its own goals.
@@ -266,9 +299,12 @@ impl Assignment {
     }
 
     /// Begins to [judge](Task::judge) a recipe.
-    pub fn judging<'a>(&self, entry: &'a Entry, recipe: &Recipe) -> Judging<'a> {
+    pub fn judging(&self, entry: &'static Entry, recipe: &Recipe) -> Judging<'static> {
         let (it, recipe) = (self.clone(), recipe.clone());
         Judging::new(async move {
+            if it.is_choice() {
+                return choice_task::rule(entry, &entry.begin(&it.from)?, &recipe).await;
+            }
             let may = it.allowed();
             it.task(&may).rule(entry, &recipe).await
         })
@@ -278,7 +314,7 @@ impl Assignment {
     ///
     /// # Errors
     /// When the recipe does not fit this lab.
-    pub fn judge(&self, entry: &Entry, recipe: &Recipe) -> Result<Outcome, String> {
-        self.with(|task| task.judge(entry, recipe))
+    pub fn judge(&self, entry: &'static Entry, recipe: &Recipe) -> Result<Outcome, String> {
+        Ok(self.judging(entry, recipe).finish()?.outcome)
     }
 }

@@ -4,6 +4,7 @@
 //! from a recipe alone, under fixed seeds, so the page and the command line agree.
 
 mod assignment;
+mod choice_task;
 mod gesture;
 mod goal;
 mod judging;

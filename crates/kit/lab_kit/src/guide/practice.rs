@@ -1,6 +1,7 @@
 //! What the tab *Practice* has beside a lab's [`Guide`](super::Guide).
 
-use super::Scenario;
+use super::{Challenge, Scenario};
+use crate::Entry;
 
 /// Titles, what a solution must cope with, and what a lab shows during a task.
 #[derive(Clone, Copy, Debug)]
@@ -36,4 +37,15 @@ pub struct GuessTopic {
     pub challenge: &'static str,
     /// The topic.
     pub topic: &'static str,
+}
+
+impl Entry {
+    /// The challenges that *Practice* lists, from this index among all on.
+    pub fn listed_challenges(
+        &self,
+        from: usize,
+    ) -> impl Iterator<Item = &'static Challenge> + use<'_> {
+        let challenges = self.guide.challenges.iter().skip(from);
+        challenges.filter(|it| !self.practice.unlisted.contains(&it.key))
+    }
 }

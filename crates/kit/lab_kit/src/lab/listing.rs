@@ -65,28 +65,6 @@ macro_rules! chapter {
                 &[$($(#[$only])* $crate::lines!(<super::$folder::$model as $crate::Lab>::SPEC.guide.story)),+];
         }
 
-        #[cfg(test)]
-        mod every_choice {
-            $($(#[$only])*
-            #[test]
-            #[ignore = "searches of seconds, which the stage `choices` runs"]
-            fn $folder() {
-                let entry = $crate::testing::entry::<super::$folder::$model>();
-                $crate::testing::fix::assert_choices(entry, concat!("src/", stringify!($folder), "/fix.txt"));
-            })+
-        }
-        //TMP
-        #[cfg(test)]
-        mod any_press {
-            $($(#[$only])*
-            #[test]
-            #[ignore = "tmp"]
-            fn $folder() {
-                $crate::testing::play::assert_all($crate::testing::entry::<super::$folder::$model>());
-            })+
-        }
-        //TMPEND
-
         /// The labs, in the order of learning.
         pub static LABS: &[$crate::Listing] = &[$($(#[$only])* {
             type Model = $folder::$model;

@@ -27,7 +27,7 @@ impl Entry {
     pub(crate) fn set_params(&self, params: &mut [i64], change: &str) {
         for (key, text) in pairs(change) {
             let nth = self.params.iter().position(|param| param.key == key).expect(key);
-            params[nth] = self.params[nth].read(text).ok().expect(text);
+            params[nth] = self.params[nth].read(text).expect(text);
         }
     }
 

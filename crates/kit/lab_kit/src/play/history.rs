@@ -12,7 +12,7 @@ pub const STEPS_MAX: u64 = 200_000;
 /// An action that is not possible at its instant waits for so many steps.
 const STEPS_LATE: u64 = 64;
 /// The latest press is looked for among so many recorded inputs.
-const INPUTS_OF_FAULT: usize = 16;
+pub(super) const INPUTS_OF_FAULT: usize = 16;
 /// A fault sends a typed text within so many of its first inputs.
 const INPUTS_WITH_TEXT: usize = 4;
 

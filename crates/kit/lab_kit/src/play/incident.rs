@@ -20,12 +20,31 @@ pub struct Incident {
 }
 
 impl Entry {
+    /// The opening of *Play* in the version that the fault meets, at that fault's outcome.
+    ///
+    /// # Errors
+    /// When the lab has no such run.
+    pub fn broken_opening(&self) -> Result<Run, String> {
+        let mut recipe = self.begin(self.play.preset)?;
+        self.set_params(&mut recipe.params, self.naive_change());
+        let mut run = self.start(recipe)?;
+        self.fault(run.machine()).ok_or("this lab has no fault to fix")?.take(&mut run)?;
+        self.play.finish(self, &mut run);
+        Ok(run)
+    }
+
     /// The latest incident in a run that waits for the user, as far as that was played.
     pub fn incident(&self, run: &Run) -> Option<Incident> {
         let inputs = &run.recipe().inputs;
         let inputs = &inputs[..inputs.partition_point(|input| input.step <= run.reach().step)];
-        let presses = history::presses(self, &*run.machine_at(0), inputs);
-        let nth = presses.iter().rposition(|press| press.is_fault)?;
+        let from = |skipped: usize| {
+            let machine = run.machine_at(inputs[..skipped].last().map_or(0, |input| input.step));
+            let presses = history::presses(self, &*machine, &inputs[skipped..]);
+            presses.iter().rposition(|press| press.is_fault).map(|nth| (presses, nth))
+        };
+        // Just after *Break it*, the latest inputs are enough.
+        let skipped = inputs.len().saturating_sub(history::INPUTS_OF_FAULT);
+        let (presses, nth) = from(skipped).or_else(|| (skipped > 0).then(|| from(0))?)?;
         let (first, next) =
             (presses[nth].step, presses.get(nth + 1).map_or(u64::MAX, |it| it.step));
         let (laws, mut scout) = (run.laws(), run.machine_at(first));

@@ -192,6 +192,13 @@ impl Entry {
         self.play.naive.map_or("", |naive| naive.change)
     }
 
+    /// Whether these values are those of the naive version.
+    pub fn is_naive(&self, params: &[i64]) -> bool {
+        let mut naive = params.to_vec();
+        self.set_params(&mut naive, self.naive_change());
+        self.play.naive.is_some() && naive == params
+    }
+
     /// These values in the naive version, unless the user has changed one that it sets.
     pub fn naive_params(&self, params: &[i64]) -> Option<Vec<i64>> {
         let (change, opening) = (self.play.naive?.change, self.opening_params());

@@ -6,6 +6,7 @@ use crate::play::Incident;
 use crate::play::history::{self, Press};
 use crate::{Entry, golden};
 use kernel::{Recipe, Run, UserAction};
+use std::path::Path;
 
 /// A search of more states is too slow for a tab.
 const STATES_MAX: u64 = 150_000;
@@ -151,14 +152,11 @@ fn sentence(entry: &Entry, run: &Run) -> String {
     (entry.play.outcome)(run.machine()).map(|outcome| outcome.text).unwrap_or_default()
 }
 
-/// Compares the transcript of all choices with a file of the test's package.
+/// Compares the transcript of all choices with a file.
 ///
 /// # Panics
 /// When it has changed, or the lab's choices do not keep a promise of *Fix it*.
-pub fn assert_choices(entry: &'static Entry, path: &str) {
-    if entry.steps().is_none() {
-        return assert!(entry.fix().is_some_and(|spec| spec.choices.is_empty()));
-    }
+pub fn assert_choices(entry: &'static Entry, path: &Path) {
     let mut learner = Learner::new(entry);
     let (spec, slug) = (learner.spec, entry.card.slug);
     assert!((2..=4).contains(&spec.choices.len()), "{slug} needs two to four choices");

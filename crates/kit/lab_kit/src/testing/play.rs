@@ -1,4 +1,4 @@
-//! What the tab *Play* promises in every lab with the three steps, tried by a seeded user.
+//! What the tab *Play* promises in every lab with the steps, tried by a seeded user.
 
 use crate::Entry;
 use crate::play::{Outcome, Typed, history};
@@ -17,7 +17,7 @@ const REPAIRS: [&str; 7] =
 /// A check returns its failures.
 pub type Check = fn(&'static Entry) -> Vec<String>;
 
-/// A user of a lab's three steps.
+/// A user of a lab's steps.
 struct User {
     entry: &'static Entry,
     run: Run,

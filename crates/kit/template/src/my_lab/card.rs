@@ -9,7 +9,7 @@ use lab_kit::{Card, CheckSpec, Data, Lab, Spec};
 lab_kit::presets! { MyLab::PARAMS;
     "careful", "A careful server", "seed=1", "Lose an acknowledgement, and watch the resend.";
     "careless", "A careless server", "deduplicate=off&seed=1", "The server charges every request.";
-    "by-hand", "Pay", "by-hand=on&seed=1", "Make a payment. The server charges it, and acknowledges.";
+    "by-hand", "Pay", "deduplicate=off&by-hand=on&seed=1", "Make a payment. This server charges every request, and acknowledges it.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -47,6 +47,7 @@ impl Lab for MyLab {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &super::fix::FIX,
         guide: GUIDE,
         practice: super::story::PRACTICE,
         questions: super::questions::QUESTIONS,

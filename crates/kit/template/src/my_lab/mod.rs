@@ -2,14 +2,15 @@
 //!
 //! This is a whole lab in small. Replace it file by file.
 //!
-//! Read the algorithm first: `model.rs`. The teaching builds on it: `card.rs`, `play.rs`, `story.rs`, `questions.rs`,
-//! `lesson.md` and `view.rs`.
+//! Read the algorithm first: `model.rs`. The teaching builds on it: `card.rs`, `play.rs`, `fix.rs`, `story.rs`,
+//! `questions.rs`, `lesson.md` and `view.rs`.
 
 // The algorithm.
 mod model;
 
 // The teaching.
 mod card;
+mod fix;
 mod play;
 mod questions;
 mod story;

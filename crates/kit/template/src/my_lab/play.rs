@@ -1,16 +1,15 @@
-//! The three steps of *Play*: pay, lose an acknowledgement, and ask whether that can charge a payment twice.
+//! The first two steps of *Play*: pay, and lose an acknowledgement.
 
 use super::model::{Action, DONE, Event, Fact, MyLab, ONCE};
 use kernel::{Machine, Tone, UserAction};
-use lab_kit::play::{Evidence, Outcome, Play, Script, Switch, Tested, facts, frame};
+use lab_kit::play::{Evidence, Outcome, Play, Script, Tested, facts, frame};
 
 pub const PLAY: Play = Play {
     preset: "by-hand",
     script: Some("careful"),
-    param: "deduplicate",
-    by_hand_params: &["deduplicate", "payments", "timeout"],
+    param: "payments",
+    by_hand_params: &["payments", "deduplicate", "timeout"],
     buttons: &["pay"],
-    switch: Some(Switch { param: "deduplicate", values: [(1, "With ids"), (0, "Without ids")] }),
     outcome,
     refusal,
     fault,

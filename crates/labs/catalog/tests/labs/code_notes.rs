@@ -1,5 +1,6 @@
 //! Each note of a lesson's section “The code” links to a run that fails without its line.
 
+use crate::runner::folder_of;
 use kernel::{Time, Verdict};
 use lab_kit::Entry;
 use lab_kit::guide::verdict;
@@ -13,11 +14,7 @@ tests! {
 const LONGER: u64 = 200;
 
 fn the_run_of_each_note_fails_until_it_is_fixed(entry: &'static Entry) -> Vec<Result<(), String>> {
-    let slug = format!("slug: {:?}", entry.card.slug);
-    let files = walkdir::WalkDir::new("..").max_depth(4).into_iter();
-    let mut cards = files.map(|it| it.unwrap().into_path()).filter(|it| it.ends_with("card.rs"));
-    let card = cards.find(|it| fs::read_to_string(it).unwrap().contains(&slug));
-    let text = card.and_then(|card| fs::read_to_string(card.with_file_name("code.md")).ok());
+    let text = fs::read_to_string(folder_of(entry).join("code.md"));
     text.unwrap_or_default().split("\n## ").skip(1).map(|note| check(entry, note)).collect()
 }
 

@@ -3,6 +3,7 @@
 #[macro_use]
 mod runner;
 
+mod choices;
 mod code_notes;
 mod coverage;
 mod grids;
@@ -34,6 +35,7 @@ mod words;
 
 fn main() {
     let modules = [
+        choices::tests(),
         code_notes::tests(),
         coverage::laws::tests(),
         coverage::mistakes::tests(),

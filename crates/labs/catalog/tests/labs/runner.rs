@@ -7,6 +7,8 @@ use libtest_mimic::{Arguments, Trial};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 use std::{env, fs};
+use std::{fs, path::PathBuf};
+use walkdir::WalkDir;
 
 pub static ARGUMENTS: LazyLock<Arguments> = LazyLock::new(Arguments::from_args);
 
@@ -114,4 +116,13 @@ pub fn named<O: Outcome>(
         let failures = test().failures();
         if failures.is_empty() { Ok(()) } else { Err(failures.join("\n").into()) }
     })
+}
+
+/// The folder with a lab's source.
+pub fn folder_of(entry: &Entry) -> PathBuf {
+    let slug = format!("slug: {:?}", entry.card.slug);
+    let files =
+        ["..", "../../kit/template"].into_iter().flat_map(|it| WalkDir::new(it).max_depth(4));
+    let mut cards = files.map(|it| it.unwrap().into_path()).filter(|it| it.ends_with("card.rs"));
+    cards.find(|it| fs::read_to_string(it).unwrap().contains(&slug)).unwrap().with_file_name("")
 }

@@ -1,4 +1,4 @@
-//! The three steps of *Play*: each request ends in a sentence, and the fault keeps the run and changes that sentence.
+//! The steps of *Play*: each request ends in a sentence, and the fault keeps the run and changes that sentence.
 
 use kernel::{Kind, Run, Time, UserAction, Verdict, link};
 use lab_kit::Entry;
@@ -20,7 +20,7 @@ tests! {
 /// The labs that open on a setting that allows an anomaly, because that is their subject.
 const OPEN_TO_ANOMALIES: [&str; 1] = ["isolation"];
 
-/// A user of a lab's three steps.
+/// A user of a lab's steps.
 struct User {
     entry: &'static Entry,
     steps: &'static Play,
@@ -117,9 +117,6 @@ fn the_sentence_names_the_value_of_the_user_and_no_invariant_is_violated(entry: 
 
 fn the_fault_keeps_the_run_and_a_link_has_its_sentence(entry: &'static Entry) {
     let start = User::of(entry, entry.play.preset).unwrap();
-    let checked = start.steps.checked_in.map_or(entry, |link| labs::find(link.slug).unwrap());
-    let question = checked.questions.check[start.steps.question_in(checked).unwrap()];
-    assert!(start.steps.checked_in.is_none_or(|link| link.text == question.text));
     assert!(entry.fault(start.run.machine()).is_some());
     for request in start.requests("ä <b>&=%41") {
         let mut user = User::of(entry, entry.play.preset).unwrap();

@@ -54,6 +54,7 @@ impl Lab for OwnProtocol {
         presets: PRESETS,
         lesson: lesson::LESSON,
         play: super::play::PLAY,
+        fix: &lab_kit::fix::FixSpec::NONE,
         guide: story::GUIDE,
         practice: story::PRACTICE,
         questions: questions::QUESTIONS,

@@ -1,114 +1,58 @@
-// The three steps of Play: use it, break it, prove it.
+// The four steps of Play: use it, break it, fix it, prove it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { boxOf, keepFolds, started } from "./support/chromium.mjs";
-import { PROTOTYPES, cardOf } from "./support/front_page.mjs";
-import { follow, labs, link, openLab, tab } from "./support/lab.mjs";
+import { keepFolds, started } from "./support/chromium.mjs";
+import { PROTOTYPES } from "./support/front_page.mjs";
+import { labs, link, openLab, tab } from "./support/lab.mjs";
+import { assertOnFirstScreen, button, choice, current, pinned, prove, says, step } from "./support/steps.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const STILL = { reducedMotion: "reduce", viewport: { width: 1280, height: 800 } };
+const PHONE = { ...STILL, viewport: { width: 390, height: 844 }, colorScheme: "dark" };
 
-// Each lab's sentence after its first request, its fault, and its sentence after that.
-const LABS = {
-  "hash-ring": [/^Shard s4 joined, and 28 %/, "Crash the shard that holds “user:42”", /“user:42” failed: s3 has crashed/],
-  snowflake: [/^Worker A made your id, \d{18}/, "Give B the worker id of A", /^Worker B made a duplicate/],
-  blog: [/^Ada’s post is stored on shard 2/, "Crash the shard with Ada’s posts", /lacks the posts of Ada: shard 2/],
-  "two-phase-commit": [/ramen is confirmed/, "Crash the coordinator", /^Both services are blocked.*tacos/],
-  "blocking-queue": [/^You put a1.* 1 item\./, "Kill the thread that holds the lock", /A get now waits for ever/],
-  threads: [/^One thread took .* Without the GIL/, "Crash a worker during the job", /all four threads died.* 3 of the 4/],
-  websocket: [/“hello” reached the page in 120 ms/, "Cut the connections mid-message", /broke with “hello”.*resent/],
-  chat: [/^Bob got .*Pizza at 7/, "Crash the server while Ada sends", /crashed while .*resent it\. Bob got it once/],
-  cdn: [/^A miss: Ada/, "Crash the edge in Frankfurt", /^Frankfurt is down, but Ada still got/],
-};
-
-const button = (page, step) => page.locator(`[data-step=${step}] button:not(.switch *)`).first();
-const says = (page, words) => page.locator(".play-outcome [role=status] .result", { hasText: words }).waitFor();
-const current = (page) => page.locator("[aria-current=step]").getAttribute("data-step");
-
-async function assertOnFirstScreen(...locators) {
-  for (const locator of locators) {
-    const { y, height } = await boxOf(locator);
-    assert.ok(y >= 0 && y + height <= locator.page().viewportSize().height, `${locator} ends at ${y + height}`);
-  }
-}
-
-for (const [viewport, colorScheme] of [[STILL.viewport, "light"], [{ width: 390, height: 844 }, "dark"]]) {
-  test(`each lab is used, broken and proved on its first screen, ${viewport.width} pixels wide`, async () => {
-    const { page, complaints, close } = await newTab({ ...STILL, viewport, colorScheme });
-    await keepFolds(page);
-    await openLab(page, site);
-    for (const [slug, [used, fault, broken]] of Object.entries(LABS)) {
-      await follow(page, `#/lab/${slug}?tab=play`);
-      for (const [step, sentence] of [["use", used], ["break", broken]]) {
-        assert.equal(await current(page), step);
-        await assertOnFirstScreen(button(page, step), page.locator(".stage .fit"), page.locator(".play-outcome"));
-        assert.ok(step === "use" || (await button(page, step).innerText()) === fault, slug);
-        await button(page, step).click();
-        await says(page, sentence);
+// The other two labs are editors.
+for (const { slug } of labs().filter(({ slug }) => !["whiteboard", "own-protocol"].includes(slug))) {
+  for (const options of PROTOTYPES.includes(slug) ? [PHONE, STILL] : [PHONE]) {
+    test(`${slug}: each choice has its pinned verdict, on a first screen of ${options.viewport.width} pixels`, async () => {
+      const { page, complaints, close } = await newTab(options);
+      await keepFolds(page);
+      await openLab(page, site, "tab=play", slug);
+      const [broken, ...choices] = pinned(slug);
+      const shown = [page.locator(".stage .fit"), page.locator(".play-outcome")];
+      assert.equal(await current(page), "use");
+      await assertOnFirstScreen(button(page, "use"), ...shown);
+      await button(page, "use").click();
+      await says(page, /\S/);
+      await assertOnFirstScreen(button(page, "break"), ...shown);
+      await button(page, "break").click();
+      await page.locator(".choices").waitFor();
+      assert.equal(await current(page), "fix");
+      assert.equal(await page.locator(".play-outcome .remark", { hasText: "survived" }).count(), broken.isHarmful ? 0 : 1);
+      assert.deepEqual(await violations(page, ".side, .stage"), []);
+      for (const { text, isHarmful, headline, explanation } of choices) {
+        await page.evaluate(() => scrollTo(0, 0));
+        await assertOnFirstScreen(step(page, "fix"), ...shown);
+        await choice(page, text).click();
+        await choice(page, text).filter({ hasText: isHarmful ? "failed in this run" : "survived this run" }).waitFor();
+        await prove(page, headline);
+        await page.evaluate(() => scrollTo(0, 0));
+        await assertOnFirstScreen(page.locator(".verdict", { hasText: explanation }), shown[0]);
+        if (text === choices[0].text) assert.deepEqual(await violations(page, ".side"), []);
+        await page.getByRole("button", { name: "Try another choice" }).click();
       }
-      assert.equal(await page.locator(".transport button.go").count(), 0);
-      await assertOnFirstScreen(button(page, "prove"), page.locator(".stage .fit"), page.locator(".play-outcome"));
-      assert.deepEqual(await violations(page, ".side"), [], slug);
-      const question = await page.locator("[data-step=prove] p").innerText();
-      await button(page, "prove").click();
-      await page.locator(".check-panel", { hasText: question }).waitFor();
-      await page.waitForURL(/question=/);
-      await page.locator(".answer[data-done]").waitFor();
-      const onward = page.locator(".check-panel a.is-next");
-      await assertOnFirstScreen(onward, ...(viewport.width > 900 ? [page.locator(".transport")] : []));
-      await onward.click({ trial: true });
-      await page.goBack();
-      await says(page, broken);
       const progress = await page.evaluate((slug) => localStorage.getItem(`faultline.progress.${slug}`), slug);
-      assert.equal(progress, "used broken proved");
+      assert.match(progress, /broken fixed proved$/);
       const next = PROTOTYPES[PROTOTYPES.indexOf(slug) + 1];
       if (PROTOTYPES.includes(slug) && next) {
         assert.equal(await page.locator(".side a.is-next").getAttribute("href"), `#/lab/${next}?tab=play`);
       }
-    }
-    assert.deepEqual(complaints, []);
-    await close();
-  });
-}
-
-// These two labs are editors.
-const OTHERS = labs().filter(({ slug }) => !(slug in LABS) && !["whiteboard", "own-protocol"].includes(slug));
-
-// The first step of these labs takes further presses.
-const FURTHER_PRESSES = { login: ["Allow", "Exchange the code"] };
-
-for (const { slug } of OTHERS) {
-  test(`${slug}: its card leads to the three steps, which fit on a phone`, async () => {
-    const { page, complaints, close } = await newTab({ ...STILL, viewport: { width: 390, height: 844 } });
-    await keepFolds(page);
-    await page.goto(site);
-    await page.locator(cardOf(slug)).click();
-    const result = page.locator(".play-outcome [role=status] .result");
-    let sentence = "";
-    const named = (name) => ["use", page.locator("[data-step=use]").getByRole("button", { name })];
-    const further = (FURTHER_PRESSES[slug] ?? []).map(named);
-    for (const [step, next] of [["use", button(page, "use")], ...further, ["break", button(page, "break")]]) {
-      assert.equal(await current(page), step);
-      await assertOnFirstScreen(next, page.locator(".stage .fit"), page.locator(".play-outcome"));
-      await next.click();
-      await result.filter({ hasText: /\.$/, ...(sentence && { hasNotText: sentence }) }).waitFor();
-      sentence = await result.innerText();
-    }
-    const [prove, question] = [page.locator("[data-step=prove] :is(a, button)"), page.locator("[data-step=prove] p")];
-    await assertOnFirstScreen(prove, page.locator(".stage .fit"), page.locator(".play-outcome"));
-    assert.deepEqual(await violations(page, ".side, .stage"), []);
-    const asked = await question.innerText();
-    await prove.click();
-    await page.locator(".check-panel", { hasText: asked }).waitFor();
-    await page.waitForURL(/question=/);
-    await page.goBack();
-    await says(page, sentence);
-    assert.deepEqual(complaints, []);
-    await close();
-  });
+      assert.deepEqual(complaints, []);
+      await close();
+    });
+  }
 }
 
 test("a request from the picture counts as the first step, and has its result at once", async () => {

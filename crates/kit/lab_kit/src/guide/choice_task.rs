@@ -1,0 +1,48 @@
+//! Tasks whose solution is one of the choices of *Fix it*. They have the judge of *Prove it*.
+
+use super::Finding;
+use super::judging::{Ruling, pause};
+use crate::Entry;
+use crate::fix::{Examination, Judge};
+use kernel::Recipe;
+
+/// The task's one allowed move. It has the form of a parameter, so no action is allowed.
+pub(super) const MOVE: &str = "a choice=";
+
+/// Judges the parameter values of a recipe. Its seed and its user actions do not count.
+pub(super) async fn rule(
+    entry: &'static Entry,
+    start: &Recipe,
+    recipe: &Recipe,
+) -> Result<Ruling, String> {
+    let spec = entry.load_fix().await.map_err(|why| why.to_string())?;
+    let is_solution =
+        |nth: &usize| spec.with_choice(entry, &start.params, Some(*nth)) == recipe.params;
+    let words = vec![spec.question().to_owned()];
+    let Some(nth) = (0..spec.choices.len()).find(is_solution) else {
+        let rule = match recipe.params == start.params {
+            true => "No choice was made.",
+            false => "The parameters must be those of one of the choices.",
+        };
+        let finding = Finding::new(spec.question(), false, "not judged".to_owned(), String::new());
+        return Ok(Ruling {
+            words,
+            ..Ruling::of(Vec::new(), Some(rule.to_owned()), vec![finding])
+        });
+    };
+    let mut examination = Examination::begin(entry, &recipe.params, None).await?;
+    while examination.advance() {
+        pause().await;
+    }
+    let report = examination.report();
+    let is_right = spec.is_right(report.standing);
+    let note = [&report.headline, " ", &report.explanation].concat().trim_end().to_owned();
+    let finding = Finding::new(spec.question(), is_right, report.standing.label().to_owned(), note);
+    Ok(Ruling {
+        seeds: if let Judge::Measurement(it) = spec.judge { it.seeds.into() } else { 1 },
+        words,
+        scope: Some(report.scope),
+        missed: report.counterexample.and_then(|it| it.link).filter(|_| !is_right),
+        ..Ruling::of(vec![spec.choices[nth].text.to_owned()], None, vec![finding])
+    })
+}

@@ -1,0 +1,60 @@
+//! Every choice of *Fix it* is played and judged. Each lab's `fix.txt` pins what the learner reads.
+
+use crate::runner::folder_of;
+use lab_kit::Entry;
+use lab_kit::fix::{Explanation, Form};
+use std::fs;
+
+tests! {
+    lab_with_steps: golden_every_choice_has_its_verdict_and_an_explanation_that_fits;
+    lab_with_steps: code_notes_challenges_and_labs_that_a_choice_names_exist;
+    all_labs: neither_place_nor_length_tells_the_right_choice;
+}
+
+fn golden_every_choice_has_its_verdict_and_an_explanation_that_fits(entry: &'static Entry) {
+    lab_kit::testing::fix::assert_choices(entry, &folder_of(entry).join("fix.txt"));
+}
+
+fn code_notes_challenges_and_labs_that_a_choice_names_exist(entry: &'static Entry) {
+    let code = fs::read_to_string(folder_of(entry).join("code.md")).unwrap_or_default();
+    for note in entry.fix.choices.iter().filter_map(|choice| choice.code_note) {
+        assert!((1..=code.matches("\n## ").count()).contains(&note.into()), "note {note}");
+    }
+    let listed = entry.listed_challenges(0).count();
+    assert_eq!(listed + entry.practice.unlisted.len(), entry.guide.challenges.len());
+    assert!(listed >= 2);
+    if let lab_kit::fix::Judge::Proof(proof) = entry.fix.judge {
+        assert!(proof.unavoidable.iter().all(|slug| labs::listed(slug).is_some()));
+    }
+}
+
+/// A learner who always guesses in one way does little better than by chance.
+fn neither_place_nor_length_tells_the_right_choice() {
+    let labs = Vec::from_iter(
+        labs::entries().filter(|it| it.steps().is_some() && it.fix.form != Form::Rule),
+    );
+    let is_right =
+        |choice: &lab_kit::fix::Choice| matches!(choice.explanation, Explanation::Costs(_));
+    let (mut chance, mut hits) = (0.0, [0.0; 5]);
+    for choices in labs.iter().map(|entry| entry.fix.choices) {
+        chance += choices.iter().filter(|it| is_right(it)).count() as f64 / choices.len() as f64;
+        let (longest, shortest) = (
+            choices.iter().max_by_key(|it| it.text.len()),
+            choices.iter().min_by_key(|it| it.text.len()),
+        );
+        for (hits, guess) in hits.iter_mut().zip([
+            choices.first(),
+            choices.get(1),
+            choices.last(),
+            longest,
+            shortest,
+        ]) {
+            *hits += f64::from(u8::from(guess.is_some_and(is_right)));
+        }
+    }
+    note!(
+        "first, second, last, longest, shortest: {hits:?} of {}; by chance {chance:.1}",
+        labs.len()
+    );
+    assert!(hits.iter().all(|hits| *hits < chance * 1.4), "{hits:?}, by chance {chance:.1}");
+}

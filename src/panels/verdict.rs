@@ -1,0 +1,60 @@
+//! The verdict of *Prove it*: the answer, the reason, what was measured, and the bounds.
+
+use crate::ui::words::sentence;
+use lab_kit::fix::{Report, Row, Standing};
+use widgets::tag;
+use widgets::tag::Tag;
+
+/// The class of a verdict's colour, and its sign.
+pub fn face(standing: Standing) -> (&'static str, &'static str) {
+    match standing {
+        Standing::Proved | Standing::Meets => ("tone-ok", "✓"),
+        Standing::Tolerated => ("tone-wait", "!"),
+        Standing::Unfinished => ("tone-soft", "○"),
+        Standing::Harmed | Standing::Violated | Standing::Misses => ("tone-lost", "✕"),
+    }
+}
+
+/// The answer and its reason. Without an explanation, the reason is the end of the counterexample.
+pub fn answer(report: &Report) -> [Tag; 3] {
+    let (tone, sign) = face(report.standing);
+    let headline = tag!(p, class: ["verdict-answer ", tone].concat())
+        .child(tag!(span, "aria-hidden": "true").text([sign, " "].concat()))
+        .text(report.headline.clone());
+    let violated =
+        (report.standing == Standing::Violated).then(|| ["Violated: “", &report.law, "”"].concat());
+    let reason = match (&*report.explanation, &*report.ending) {
+        ("", "") => None,
+        ("", ending) => Some(sentence(ending)),
+        (explanation, _) => Some(explanation.to_owned()),
+    };
+    [
+        headline,
+        tag!(p, class: "verdict-law").text(violated),
+        tag!(p, class: "verdict-reason").text(reason),
+    ]
+}
+
+/// A bar for each system that was measured.
+pub fn measured(rows: &[Row]) -> Tag {
+    let row = |row: &Row| {
+        let (tone, sign) = face(if row.meets_target { Standing::Meets } else { Standing::Misses });
+        let share = ["--share:", &kernel::decimal::fixed(row.share, 3)].concat();
+        tag!(li, class: tone, style: share, "aria-current": row.is_own.then_some("true"))
+            .child(
+                tag!(span)
+                    .text(row.label.clone())
+                    .child(tag!(i).text(row.is_own.then_some(" (yours)"))),
+            )
+            .child(tag!(b).text([sign, "\u{a0}", &row.value].concat()))
+            .child(tag!(small).text(row.price.clone()))
+    };
+    tag!(ul, class: "measured-choices", hidden: rows.is_empty()).children(rows.iter().map(row))
+}
+
+/// What the verdict covers.
+pub fn bounds(report: &Report) -> Tag {
+    let sentences =
+        Vec::from_iter([&report.scope].into_iter().chain(&report.limits).map(String::as_str));
+    tag!(p, class: "verdict-bounds").text(sentences.join(" "))
+}
