@@ -73,7 +73,11 @@ impl CheckTab {
             }
             // A cell is soon done; and this worker gets no other work order.
             (
-                Reply::Progress(_) | Reply::Played(_) | Reply::Measured(_) | Reply::Computed(..),
+                Reply::Progress(_)
+                | Reply::Played(_)
+                | Reply::Measured(_)
+                | Reply::Computed(..)
+                | Reply::Examined(..),
                 _,
             )
             | (_, None) => {}

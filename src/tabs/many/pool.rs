@@ -96,7 +96,11 @@ impl Pool {
                 self.give(nth).map_or_else(JobEvent::Failed, |()| JobEvent::Measured(measured))
             }
             WorkerEvent::Said(
-                Reply::Progress(_) | Reply::Done(_) | Reply::Played(_) | Reply::Computed(..),
+                Reply::Progress(_)
+                | Reply::Done(_)
+                | Reply::Played(_)
+                | Reply::Computed(..)
+                | Reply::Examined(..),
             ) => JobEvent::Nothing,
         }
     }

@@ -67,7 +67,7 @@ impl Target {
             Target::AtMost(bound) => ("at most", bound),
             Target::AtLeast(bound) => ("at least", bound),
         };
-        format!("{} {side} {}", quantity.title, quantity.write(bound))
+        format!("{}: {side} {}", quantity.title, quantity.write(bound))
     }
 }
 
@@ -179,8 +179,7 @@ impl Work for Measuring {
             Standing::Misses
         };
         let limit = price.and_then(|price| Some(price.limit?.write(price.quantity)));
-        let targets =
-            Vec::from_iter([target.write(quantity)].into_iter().chain(limit)).join(", and ");
+        let targets = Vec::from_iter([target.write(quantity)].into_iter().chain(limit)).join(" · ");
         let measured = own.map(|row| match &*row.price {
             "" => row.value.clone(),
             price => format!("{} ({price})", row.value),
@@ -194,7 +193,7 @@ impl Work for Measuring {
                 standing.label()
             ),
             scope: format!(
-                "Target: {targets}. For {}: the mean of {runs}, on the same seeds.",
+                "The target is “{targets}”. For {}: the mean of {runs}, on the same seeds.",
                 self.system
             ),
             rows,

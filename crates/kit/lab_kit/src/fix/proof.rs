@@ -84,10 +84,9 @@ impl Searching {
 
     fn scope(&self) -> String {
         let limits = &self.search.order.limits;
-        let faults = Vec::from_iter(budgets(self.entry).iter().filter_map(|budget| {
-            (budget.is_fault && budget.limit(limits) > 0)
-                .then(|| budget.count(budget.limit(limits)))
-        }));
+        let mut tried = budgets(self.entry);
+        tried.retain(|budget| budget.is_fault && budget.limit(limits) > 0);
+        let faults = Vec::from_iter(tried.iter().map(|it| it.count(it.limit(limits))));
         match faults.is_empty() {
             true => format!("For {}.", self.system.words),
             false => format!("For {}, with up to {}.", self.system.words, list(&faults)),
@@ -140,9 +139,9 @@ impl Work for Searching {
         };
         let smaller = &self.system.smaller;
         let limits = [
-            (!smaller.is_empty()).then(|| format!("Made smaller: {}.", smaller.join(" · "))),
+            (!smaller.is_empty())
+                .then(|| format!("Reduced for the search: {}.", smaller.join(" · "))),
             self.search.not_tried(self.entry),
-            shown.filter(|it| !it.2.is_possible).map(|_| "It needs unusual delays.".to_owned()),
         ];
         Report {
             standing,
