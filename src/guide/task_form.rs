@@ -50,7 +50,7 @@ impl Form {
     pub fn task(&self, entry: &Entry, recipe: &Recipe) -> Result<Assignment, String> {
         let task = match entry.input.document {
             Some(_) => Assignment::set_on_text(entry, recipe)?,
-            None if self.is_choice => Assignment::set_choices(entry, &entry.broken_opening()?)?,
+            None if self.is_choice => Assignment::set_choices(entry)?,
             None => Assignment::set(entry, recipe, self.law, self.moves)?
                 .allowing(entry, &self.params)?,
         };

@@ -216,7 +216,8 @@ impl LabPage {
         let lab = ctx.props().lab;
         let Some((report, spec)) = self.fixing.report().cloned().zip(lab.fix()) else { return };
         let is_own = self.fixing.incident.is_some() && self.fixing.is_changed(lab.0, spec);
-        if is_own && spec.is_right(report.standing) {
+        let is_harmful = self.fixing.harm_under(&self.fixing.params) == Some(true);
+        if is_own && spec.is_right(report.standing, is_harmful) {
             self.tick(ctx, Step::Fix);
             self.tick(ctx, Step::Prove);
         }

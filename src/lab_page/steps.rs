@@ -12,7 +12,7 @@ use crate::shell::progress::{self, Progress};
 use crate::ui::hear::on_click;
 use crate::ui::still::Part;
 use crate::ui::tab_row::Tab;
-use lab_kit::fix::Judge;
+use lab_kit::fix::{Form, Judge};
 use lab_kit::play::{Outcome, Play};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -271,9 +271,12 @@ impl LabPage {
         let version = lab.play.naive.filter(|_| {
             incident.is_some() && fixing.chosen.is_none() && lab.is_naive(&reading.params)
         });
-        let remark = match has_survived {
-            true => Some("It survived this run. Does it always?"),
-            false => version.map(|naive| naive.note),
+        let is_rule_out =
+            fixing.chosen.is_some() && lab.fix().is_some_and(|it| it.form == Form::Rule);
+        let remark = match incident {
+            _ if has_survived => Some("It survived this run. Does it always?"),
+            Some(it) if it.is_harmful && is_rule_out => Some("So this is the rule that saved it."),
+            _ => version.map(|naive| naive.note),
         };
         let broken = reading.violated.first().map(|law| ["✕\u{a0}Violated: “", law, "”"].concat());
         let share =

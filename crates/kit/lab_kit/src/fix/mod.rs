@@ -133,10 +133,11 @@ impl FixSpec {
         }
     }
 
-    /// Whether a verdict shows that a choice answers the question of *Fix it*.
-    pub fn is_right(&self, standing: Standing) -> bool {
+    /// Whether a choice answers the question of *Fix it*, given its verdict and whether the fault did harm under it.
+    pub fn is_right(&self, standing: Standing, is_harmful: bool) -> bool {
         match self.form {
-            Form::Rule => matches!(standing, Standing::Harmed | Standing::Misses),
+            // Other rules are needed too, but have not saved this run.
+            Form::Rule => is_harmful && !standing.is_sound(),
             Form::Repair | Form::Pick(_) => standing.is_sound(),
         }
     }

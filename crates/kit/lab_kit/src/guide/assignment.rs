@@ -17,7 +17,7 @@ use super::{Challenge, Goal, Judging, Outcome, Task, choice_task};
 use crate::Entry;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
-use kernel::{Kind, LawInfo, Recipe, Run, link};
+use kernel::{Kind, LawInfo, Recipe, link};
 
 /// So many steps after the last action of its start, a teacher's task is judged.
 const STEPS_AFTER: u64 = 1_000;
@@ -230,12 +230,14 @@ impl Assignment {
         if is_violated { of("prevent") } else { Ok(cause) }
     }
 
-    /// The task to make one of the choices of *Fix it*. It starts with a run that has the fault.
+    /// The task to make one of the choices of *Fix it*. It starts at the outcome of the lab's fault.
     ///
     /// # Errors
     /// When the lab has no such step.
-    pub fn set_choices(entry: &Entry, start: &Run) -> Result<Assignment, String> {
-        let from = BASE64.encode(link::write(entry.params, start));
+    pub fn set_choices(entry: &Entry) -> Result<Assignment, String> {
+        let opening = entry.opening_params();
+        let start = entry.broken_opening(entry.naive_params(&opening).unwrap_or(opening))?;
+        let from = BASE64.encode(link::write(entry.params, &start));
         Assignment::read(entry, &[CHOOSE, ".", &from].concat())
     }
 

@@ -3,7 +3,7 @@
 use super::Finding;
 use super::judging::{Ruling, pause};
 use crate::Entry;
-use crate::fix::{Examination, Judge};
+use crate::fix::{Examination, Form, Judge};
 use kernel::Recipe;
 
 /// The task's one allowed move. It has the form of a parameter, so no action is allowed.
@@ -35,8 +35,13 @@ pub(super) async fn rule(
         pause().await;
     }
     let report = examination.report();
-    let is_right = spec.is_right(report.standing);
-    let note = [&report.headline, " ", &report.explanation].concat().trim_end().to_owned();
+    let incident = entry.incident(&entry.broken_opening(recipe.params.clone())?);
+    let is_harmful = incident.is_some_and(|it| it.is_harmful);
+    let is_right = spec.is_right(report.standing, is_harmful);
+    let is_other_rule = spec.form == Form::Rule && !is_harmful;
+    let replay =
+        if is_other_rule { "This run survives without that rule. In other runs: " } else { "" };
+    let note = [replay, &report.headline, " ", &report.explanation].concat().trim_end().to_owned();
     let finding = Finding::new(spec.question(), is_right, report.standing.label().to_owned(), note);
     Ok(Ruling {
         seeds: if let Judge::Measurement(it) = spec.judge { it.seeds.into() } else { 1 },

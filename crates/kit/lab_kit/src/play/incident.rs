@@ -2,7 +2,7 @@
 
 use super::history::{self, apply};
 use crate::Entry;
-use kernel::{Run, Time, Tone, Verdict, Watch};
+use kernel::{Recipe, Run, Time, Tone, Verdict, Watch};
 
 /// A fault that was played to its outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,14 +20,12 @@ pub struct Incident {
 }
 
 impl Entry {
-    /// The opening of *Play* in the version that the fault meets, at that fault's outcome.
+    /// The opening of *Play* under these parameter values, at the outcome of its fault.
     ///
     /// # Errors
-    /// When the lab has no such run.
-    pub fn broken_opening(&self) -> Result<Run, String> {
-        let mut recipe = self.begin(self.play.preset)?;
-        self.set_params(&mut recipe.params, self.naive_change());
-        let mut run = self.start(recipe)?;
+    /// When the values make no such run.
+    pub fn broken_opening(&self, params: Vec<i64>) -> Result<Run, String> {
+        let mut run = self.start(Recipe { params, ..self.begin(self.play.preset)? })?;
         self.fault(run.machine()).ok_or("this lab has no fault to fix")?.take(&mut run)?;
         self.play.finish(self, &mut run);
         Ok(run)

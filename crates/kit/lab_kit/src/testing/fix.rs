@@ -170,8 +170,7 @@ pub fn assert_choices(entry: &'static Entry, path: &Path) {
     let is_as_shown = standing.is_sound() == is_whole || standing == Standing::Tolerated;
     learner.demand(is_as_shown, slug, "without a choice, the verdict must agree with the run");
     let verdicts = Vec::from_iter((0..spec.choices.len()).map(|nth| learner.try_out(Some(nth))));
-    // The rule that saved the run is the one without which that run does harm.
-    let right = verdicts.iter().filter(|it| spec.is_right(it.1) && (it.0 || !is_whole)).count();
+    let right = verdicts.iter().filter(|it| spec.is_right(it.1, it.0)).count();
     learner.demand(
         (1..verdicts.len()).contains(&right),
         slug,

@@ -2,13 +2,18 @@
 
 use crate::runner::folder_of;
 use lab_kit::Entry;
-use lab_kit::fix::{Explanation, Form};
+use lab_kit::fix::{Examination, Explanation, Form};
+use lab_kit::guide::Assignment;
 use std::fs;
+use std::task::{Context, Poll, Waker};
 
 tests! {
     lab_with_steps: golden_every_choice_has_its_verdict_and_an_explanation_that_fits;
     lab_with_steps: code_notes_challenges_and_labs_that_a_choice_names_exist;
     all_labs: neither_place_nor_length_tells_the_right_choice;
+    "one-seat": a_task_is_solved_by_a_choice_and_by_nothing_else;
+    "transport": only_the_rule_that_saved_the_run_solves_a_task;
+    "hash-ring": a_search_keeps_a_value_that_was_changed_by_hand;
 }
 
 fn golden_every_choice_has_its_verdict_and_an_explanation_that_fits(entry: &'static Entry) {
@@ -57,4 +62,40 @@ fn neither_place_nor_length_tells_the_right_choice() {
         labs.len()
     );
     assert!(hits.iter().all(|hits| *hits < chance * 1.4), "{hits:?}, by chance {chance:.1}");
+}
+
+fn a_task_is_solved_by_a_choice_and_by_nothing_else() {
+    let entry = labs::find("one-seat").unwrap();
+    let task = Assignment::read(entry, &Assignment::set_choices(entry).unwrap().code).unwrap();
+    let judge = |scene: &str| task.judge(entry, &entry.begin(scene).unwrap()).unwrap();
+    assert!(judge("buy&guard=only-if-free").is_solved());
+    let tempting = judge("buy&guard=token-on-write");
+    assert!(!tempting.is_solved() && tempting.violated_rule.is_none(), "{tempting:?}");
+    for scene in ["buy", "buy&lock=row", "buy&guard=only-if-free&pause=1"] {
+        assert!(judge(scene).violated_rule.is_some(), "{scene}");
+    }
+    assert!(Assignment::read(entry, &task.code[..task.code.len() - 30]).is_err());
+}
+
+fn only_the_rule_that_saved_the_run_solves_a_task() {
+    let entry = labs::find("transport").unwrap();
+    let task = Assignment::set_choices(entry).unwrap();
+    let solves = |scene: &str| task.judge(entry, &entry.begin(scene).unwrap()).unwrap().is_solved();
+    assert!(solves("send&mistake=no-resend") && !solves("send&mistake=no-data-timeout"));
+}
+
+fn a_search_keeps_a_value_that_was_changed_by_hand() {
+    let entry = labs::find("hash-ring").unwrap();
+    let params = entry.begin("by-hand&shards=5&replicas=2").unwrap().params;
+    let begin = std::pin::pin!(Examination::begin(entry, &params, None));
+    let Poll::Ready(Ok(examination)) = begin.poll(&mut Context::from_waker(Waker::noop())) else {
+        panic!("all code is here");
+    };
+    let report = examination.report();
+    assert!(report.headline.starts_with("No bug found"), "{}", report.headline);
+    assert!(
+        report.order.unwrap().link.contains("shards=5") && report.scope.contains("shards: 5"),
+        "{}",
+        report.scope
+    );
 }
