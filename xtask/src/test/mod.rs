@@ -12,6 +12,7 @@ mod install;
 mod lab;
 mod lints;
 mod native;
+mod new_lab;
 mod outside;
 pub mod programs;
 mod pure_wasm;

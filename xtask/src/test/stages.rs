@@ -4,7 +4,8 @@ use anyhow::{Result, bail};
 
 use super::{Context, Outcome};
 use super::{
-    browser, changed, e2e, first_labs, install, lints, native, outside, pure_wasm, static_checks,
+    browser, changed, e2e, first_labs, install, lints, native, new_lab, outside, pure_wasm,
+    static_checks,
 };
 use crate::setup::{Need, Packages};
 use Group::{All, Check, First, Gate};
@@ -148,6 +149,13 @@ pub const STAGES: &[Stage] = &[
         about: "a program outside the workspace runs the Rust of the manual, with the last commit from a git URL",
         needs: &[],
         run: outside::manual,
+    },
+    Stage {
+        name: "new-lab",
+        groups: &[All],
+        about: "the lab that `cargo xtask new-lab` makes passes its tests",
+        needs: &[Need::Rustfmt],
+        run: new_lab::passes_all_tests,
     },
     Stage {
         name: "advisories",
