@@ -5,9 +5,9 @@ use lab_kit::check::findings::Order;
 use lab_kit::check::job::Job;
 use libtest_mimic::{Arguments, Trial};
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::sync::LazyLock;
 use std::{env, fs};
-use std::{fs, path::PathBuf};
 use walkdir::WalkDir;
 
 pub static ARGUMENTS: LazyLock<Arguments> = LazyLock::new(Arguments::from_args);
