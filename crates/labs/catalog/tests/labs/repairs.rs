@@ -80,7 +80,7 @@ fn teachers_task(entry: &Entry, scene: &str) -> Option<Assignment> {
 }
 
 /// The outcome of one changed parameter, given as `key=value`.
-fn attempt(entry: &Entry, task: &Assignment, change: &str) -> Result<Outcome, String> {
+fn attempt(entry: &'static Entry, task: &Assignment, change: &str) -> Result<Outcome, String> {
     let mut recipe = task.with(|task| task.start(entry))?;
     let (key, value) = change.split_once('=').ok_or(change)?;
     let at = entry.params.iter().position(|param| param.key == key).ok_or(key)?;
@@ -90,7 +90,7 @@ fn attempt(entry: &Entry, task: &Assignment, change: &str) -> Result<Outcome, St
 
 /// Fails unless a change meets the goals, and is refused for this reason or, without one, accepted.
 fn expect(
-    entry: &Entry,
+    entry: &'static Entry,
     task: &Assignment,
     change: &str,
     reason: Option<&str>,
