@@ -4,6 +4,7 @@ import { test } from "node:test";
 
 import { boxOf, keepFolds } from "./support/chromium.mjs";
 import { link, openLab } from "./support/lab.mjs";
+import { choice } from "./support/steps.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -25,7 +26,7 @@ test("a double click or a double tap on Break it keeps the run, and Back undoes 
     await named(page, "Put an item").dblclick();
     await says(page, "a2");
     await press();
-    await says(page, "waits for ever");
+    await says(page, "used up the memory");
     await page.locator(".log", { hasText: "put a2" }).waitFor();
   }
   await fault(page).click();
@@ -44,6 +45,7 @@ test("the repair has a button of its own, and the first step's buttons stay as t
   await named(page, "Order ramen").click();
   await fault(page).click();
   await says(page, "blocked");
+  await page.getByRole("button", { name: /^Open “Use it”/ }).click();
   assert.deepEqual(await boxOf(named(page, "Order ramen")), order);
   await page.locator(".play-outcome").getByRole("button", { name: /^Restart/ }).dblclick();
   await says(page, "tacos is refused");
@@ -56,10 +58,10 @@ test("the repair has a button of its own, and the first step's buttons stay as t
 test("Start again keeps the level, and Back returns to the outcome of the run before it", async () => {
   const { page, close } = await newTab();
   await openLab(page, site, "tab=play", "isolation");
-  await named(page, "Serializable").click();
   await fault(page).click();
+  await choice(page, "snapshot isolation").click();
   await named(page, "Start again").click();
-  await page.waitForURL((url) => url.hash.includes("level=serializable") && !url.hash.includes("cues="));
+  await page.waitForURL((url) => url.hash.includes("level=snapshot") && !url.hash.includes("cues="));
   await page.goBack();
   await says(page, /\.$/);
   assert.ok(link(page).has("cues"));
@@ -94,9 +96,10 @@ test("on a small phone, the sentence and the question are in sight", async () =>
   const sentence = await boxOf(page.locator(".play-outcome .result"));
   assert.ok(sentence.y + sentence.height <= 568, `the sentence ends at ${sentence.y + sentence.height}`);
   await page.setViewportSize({ width: 740, height: 340 });
+  await page.getByRole("button", { name: /^Open “Prove it”/ }).press("Enter");
   await named(page, "Check every execution").press("Enter");
-  await page.locator(".answer[data-done]").waitFor();
-  assert.ok((await boxOf(page.locator(".answer"))).y >= 0);
-  assert.equal(await page.evaluate(() => document.activeElement.role), "tab");
+  await page.locator(".verdict-answer").waitFor();
+  assert.equal(await page.evaluate(() => document.activeElement.closest("[data-step]").dataset.step), "prove");
+  assert.ok((await boxOf(page.locator(".verdict-answer"))).y >= 0);
   await close();
 });

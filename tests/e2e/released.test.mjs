@@ -7,6 +7,7 @@ import { inflateRawSync } from "node:zlib";
 
 import { design, runs } from "./support/board.mjs";
 import { loadAnew } from "./support/chromium.mjs";
+import { choice, pinned, prove, step } from "./support/steps.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
 
@@ -229,7 +230,7 @@ test("the front page's links lead to their labs, and each static page has its an
   }
 });
 
-test("two steps of Play are kept, and the third completes the lab", async () => {
+test("two steps of Play are kept, and the other two complete the lab", async () => {
   const storage = sample("2a204147/local-storage.json");
   const [, , link] = table("2a204147/links.tsv").find(([lab, step]) => lab === "saga" && step === "play:break");
   const { page, complaints } = await newTab({ reducedMotion: "reduce" });
@@ -237,15 +238,16 @@ test("two steps of Play are kept, and the third completes the lab", async () => 
   await page.evaluate((all) => Object.assign(localStorage, all), { ...storage, "faultline.progress.chat": "used broken proved" });
   await loadAnew(page, site, link);
   await page.locator(".play-outcome[data-tone=wait] .result", { hasText: /ramen is refused/ }).waitFor();
-  await press(page, "Check every execution");
-  await page.getByRole("tab", { name: "Check", selected: true }).waitFor();
+  await step(page, "fix").getByRole("button").click();
+  await choice(page, pinned("saga").find((it) => it.standing === "PROVED").text).click();
+  await prove(page, "Proved");
   await page.goto(`${site}#/`);
   const done = (lab) => page.locator(`a.card[href^="#/lab/${lab}"]`, { hasText: "✓" });
   await done("saga").first().waitFor();
   await done("chat").first().waitFor();
   assert.equal(await done("hash-ring").count(), 0);
   const kept = await page.evaluate((keys) => Object.fromEntries(keys.map((key) => [key, localStorage[key]])), Object.keys(storage));
-  assert.deepEqual(kept, { ...storage, "faultline.progress.saga": "used broken proved" });
+  assert.deepEqual(kept, { ...storage, "faultline.progress.saga": "used broken fixed proved" });
   assert.deepEqual(complaints, []);
 });
 
