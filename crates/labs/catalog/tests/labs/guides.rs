@@ -160,6 +160,10 @@ fn break_it_breaks_a_law_or_says_what_protects_it(
         {
             return Ok(());
         }
+        // `choices` pins what the fault does to the opening of *Play*.
+        if entry.steps().is_some() && preset.key == entry.play.preset {
+            return Ok(());
+        }
         run.advance(Time::END, 10);
         let Some(action) = entry.fault_action(run.machine()) else { return Ok(()) };
         run.take(UserAction::Say(action.into())).map_err(|why| why.to_string())?;

@@ -1,4 +1,4 @@
-//! *Play* opens on a correct system that can be followed by eye, and ticks only laws that were tested.
+//! *Play* opens on a system that works until the fault and can be followed by eye, and ticks only laws that were tested.
 
 use kernel::{Kind, Range, Run, Span, Time, UserAction, Verdict};
 use lab_kit::Entry;
@@ -7,7 +7,7 @@ use lab_kit::guide::{Look, Stop, verdict};
 use lab_kit::play::{Evidence, Tested};
 
 tests! {
-    each_lab: the_opening_is_a_correct_system;
+    each_lab: the_opening_works_until_the_fault;
     each_lab: the_opening_can_be_followed_and_broken;
     each_lab: the_main_param_turns_in_the_opening;
     each_lab: every_law_says_what_tests_it_and_some_run_does_that;
@@ -43,11 +43,12 @@ fn used_opening(entry: &Entry) -> Run {
     run
 }
 
-fn the_opening_is_a_correct_system(entry: &'static Entry) {
+fn the_opening_works_until_the_fault(entry: &'static Entry) {
     let mut run = used_opening(entry);
     assert_eq!(entry.presets[entry.play_preset()].key, entry.play.preset);
     let mistakes = mistakes(entry, &run.recipe().params);
-    assert!(mistakes.is_empty(), "{mistakes:?}");
+    let may_be_naive = entry.steps().is_some() && opening_key(entry) == entry.play.preset;
+    assert!(mistakes.is_empty() || may_be_naive, "{mistakes:?}");
     run.advance(Time::END, STEPS);
     for (law, verdict) in run.laws().iter().zip(run.verdicts()) {
         assert!(!matches!(verdict, Verdict::Broken(_)), "{}: {verdict:?}", law.name);

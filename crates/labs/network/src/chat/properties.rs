@@ -59,6 +59,9 @@ pub(super) const LAWS: &[Law<Chat>] = &[
         },
     ),
     Law::always_told(NOTHING_LOST, nothing_lost),
+    Law::sometimes_told("An author gets an acknowledgement", |_, _, facts| {
+        seen(facts.iter().any(|fact| matches!(fact, Fact::Acknowledged(_))))
+    }),
 ];
 
 fn seen(is_seen: bool) -> Holds {

@@ -24,7 +24,7 @@ lab_kit::presets! { ReplicatedStore::PARAMS;
         "Writes travel four times as fast as other messages. Bailis et al. found 94 % of reads fresh.";
     "slow-writes", "Stale reads: slow writes", "r=1&w=1&repair=none&coordinator=client&write-latency=200&long-tail=on&seed=1",
         "Writes take ten times as long as other messages. Bailis et al. found 41 % of reads fresh.";
-    "put-get-one", "Put and get: quorums of one", "r=1&w=1&repair=none&rounds=0&by-hand=on&seed=1",
+    "put-get-one", "Put and get: quorums of one", "r=1&w=1&repair=none&by-hand=on&seed=1",
         "Three replicas keep a copy of x. Each put and each get waits only for the first reply. Put a value, then get it.";
 
     ["Partitions and crashes"]

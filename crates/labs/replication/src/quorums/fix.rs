@@ -48,7 +48,7 @@ pub(super) const FIX: FixSpec = FixSpec {
     judge: Judge::Proof(Proof {
         question: "Can a read miss an acknowledged write?",
         harm: FRESH,
-        scene: "coordinator=client",
+        scene: "coordinator=client&rounds=0",
         system: "three replicas of a shopping cart, one write and two reads",
         budgets: "writes=1&reads=2&crashes=1&lost messages=1",
         ..Proof::NONE

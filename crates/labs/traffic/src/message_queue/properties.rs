@@ -40,6 +40,9 @@ pub const LAWS: &[Law<MessageQueue>] = &[
     Law::always_told(RETRIED, |_, _, facts| {
         never(facts, |it| matches!(it, Fact::Abandoned { .. }))
     }),
+    Law::sometimes_told("A payment is charged", |_, _, facts| {
+        seen(facts, |it| matches!(it, Fact::Charged { .. }))
+    }),
 ];
 
 fn never(facts: &[Fact], is_wrong: fn(&Fact) -> bool) -> Holds {

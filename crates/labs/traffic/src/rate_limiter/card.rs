@@ -18,6 +18,7 @@ use lab_kit::measure::numbers::seconds;
 use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 
 lab_kit::presets! { RateLimiter::PARAMS;
+    ["Algorithms"]
     "side-by-side", "Five algorithms", "seed=1",
         "The client stays under its limit on average. Press Send a few times, and see which algorithm refuses first.";
     "by-hand", "Only your requests", "traffic=none&seed=1",
@@ -28,11 +29,15 @@ lab_kit::presets! { RateLimiter::PARAMS;
         "Each algorithm accepts five of the eight requests. Only the leaky bucket spreads them out.";
     "edge", "At the window’s edge", "traffic=at-the-edge&seed=1",
         "Three bursts within 5 seconds. The fixed window passes twice the limit, and two others almost twice.";
+
+    ["Real limiters"]
     "nginx", "nginx: burst=20",
         "algorithm=leaky-bucket&traffic=one-burst&limit=10&window=1&burst=20&requests=25&seed=1",
         "25 requests meet a rate of 10 a second. One passes at once, 20 wait up to 2 s, and 4 are refused.";
     "cloudflare", "Cloudflare’s 49.5", "algorithm=sliding-counter&traffic=42-then-18&limit=50&window=60&seed=1",
         "42 requests in one minute, and 18 in the next 15 seconds. The estimate is 42 × 0.75 + 18 = 49.5.";
+
+    ["Several servers"]
     "alone", "Servers count alone",
         "algorithm=fixed-window&traffic=one-burst&servers=3&mistake=count-alone&requests=18&seed=1",
         "Each of three servers allows 5 requests, so 15 pass.";

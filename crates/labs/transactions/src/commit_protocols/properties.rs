@@ -29,8 +29,7 @@ pub(super) const LAWS: &[Law<CommitRace>] = &[
         differ(state)
     }),
     Law::sometimes("Two-phase commit: a participant is in doubt", |_, state: &State, _| {
-        let lasting = &state.two.state.lasting.0;
-        seen(lasting.iter().any(|lasting| lasting.stretch == Period::InDoubt))
+        seen(in_doubt(&state.two.state.lasting.0).is_some())
     }),
     Law::sometimes(SAGA_UNDOES, |_, state: &State, _| seen(state.saga.score.0.anomalies > 0)),
     Law::always_told(YOURS_GOES_ON, goes_on),
@@ -40,6 +39,13 @@ pub(super) const LAWS: &[Law<CommitRace>] = &[
         Yours::Three => is_whole(&model.three, &state.three.state),
         Yours::Saga => is_whole(&model.saga, &state.saga.state),
     }),
+    Law::sometimes("Three-phase commit: a participant is in doubt", |_, state: &State, _| {
+        seen(in_doubt(&state.three.state.lasting.0).is_some())
+    }),
+    Law::sometimes(
+        "Saga: an order is half done for now",
+        |model: &CommitRace, state: &State, _| seen(half_done(model, state).is_some()),
+    ),
 ];
 
 /// When the coordinator of the user's shop restarts, the services have ended their orders without it.
@@ -60,18 +66,21 @@ fn goes_on(model: &CommitRace, state: &State, facts: &[Fact]) -> Holds {
 
 /// An order that is in doubt or half done in the user's shop.
 fn unsettled(model: &CommitRace, state: &State) -> Option<Number> {
-    let in_doubt = |periods: &[OpenPeriod]| {
-        periods.iter().find(|it| it.stretch == Period::InDoubt).map(|it| it.number)
-    };
     match model.yours {
         Yours::None => None,
         Yours::Two => in_doubt(&state.two.state.lasting.0),
         Yours::Three => in_doubt(&state.three.state.lasting.0),
-        Yours::Saga => {
-            let mut numbers = state.saga.score.0.orders.iter().map(|(number, _)| *number);
-            numbers.find(|number| saga::is_half_done(&model.saga, &state.saga.state, *number))
-        }
+        Yours::Saga => half_done(model, state),
     }
+}
+
+fn in_doubt(periods: &[OpenPeriod]) -> Option<Number> {
+    periods.iter().find(|it| it.stretch == Period::InDoubt).map(|it| it.number)
+}
+
+fn half_done(model: &CommitRace, state: &State) -> Option<Number> {
+    let mut numbers = state.saga.score.0.orders.iter().map(|(number, _)| *number);
+    numbers.find(|number| saga::is_half_done(&model.saga, &state.saga.state, *number))
 }
 
 /// A warning, if an order of the user's shop is in doubt or half done while the coordinator is down.

@@ -22,7 +22,7 @@ kernel::params! {
         /// Allows a step that the specification forbids. A prepared resource manager aborts by itself. Or the
         /// transaction manager aborts after it has decided to commit.
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake",
-            labels: &["none", "a prepared manager aborts alone", "an abort after the commit"];
+            labels: &["none", "a prepared manager aborts", "an abort after the commit"];
     }
 }
 
