@@ -33,7 +33,7 @@ pub(super) const LAWS: &[Law<BlockingQueue>] = &[
     Law::sometimes("A consumer waits", |_, state, _| a_thread_waits(state, false)),
     Law::sometimes("A thread holds the lock", a_lock_is_held),
     Law::always_told(NOTHING_DROPPED, nothing_dropped),
-    Law::sometimes_told("A waiting thread wakes", |_, _, facts| {
+    Law::sometimes_told("A waiting thread wakes", |_, _, facts: &[Fact]| {
         let has_woken = facts.iter().any(|fact| matches!(fact.what, What::Woke(..)));
         has_woken.then_some(()).ok_or("none has woken".into())
     }),

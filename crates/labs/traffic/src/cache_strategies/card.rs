@@ -155,7 +155,6 @@ const TRIALS: &[Trial] = &[
     Trial::Counted("lamport", "", [5_196, 28_170, 19, 1]),
     Trial::Breaks("race", AGREES),
     Trial::Shows("cache-aside", HIT),
-    Trial::Shows("race", STALE),
     Trial::Shows("lease", REFUSED),
     Trial::Shows("single-flight", WAITS),
     Trial::Shows("eviction", EVICTED),

@@ -1,6 +1,6 @@
 //! Size, faults and mistakes, for the scope of a verdict.
 
-use lab_kit::check::{Coverage, Mistake};
+use lab_kit::check::{Coverage, Mistake, PresetBudgets};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     mistakes: &[
@@ -25,5 +25,6 @@ pub(super) const COVERAGE: Coverage = Coverage {
             "A participant repeats a compensation when it is resent.",
         ),
     ],
+    preset_budgets: &[PresetBudgets { preset: "fire-and-forget", budgets: "orders=2&drops=1" }],
     ..crate::shop::COVERAGE
 };
