@@ -70,11 +70,11 @@ impl LabPage {
         let question = condition
             .map_or(spec.question().to_owned(), |it| [it, &initial.to_lowercase(), rest].concat());
         let status = tag!(div, class: "verdict", role: "status", "data-standing": report.map(|it| it.standing.label()))
-            .children(report.into_iter().flat_map(|it| verdict::answer(it)));
+            .children(report.into_iter().flat_map(|it| verdict::answer(it, fixing.chosen.is_some())));
         let mut parts = vec![tag!(p).text(question), status];
         match report {
             Some(report) => parts.extend([
-                verdict::measured(&report.rows),
+                verdict::measured(&report.rows, fixing.incident.is_some()),
                 self.ways_on(ctx, spec, report),
                 verdict::bounds(report),
             ]),

@@ -10,7 +10,7 @@ use crate::ui::tab_row::Tab;
 use crate::ui::words::sentence;
 use crate::worker::protocol::{Reply, WorkOrder};
 use crate::worker::{Helper, WorkerEvent};
-use lab_kit::fix::{FixSpec, Form, Report};
+use lab_kit::fix::{FixSpec, Form, Report, Standing};
 use lab_kit::play::Incident;
 use lab_kit::{Entry, Missing};
 use std::rc::Rc;
@@ -231,12 +231,14 @@ impl LabPage {
             return;
         };
         let title = match spec.form {
+            _ if report.standing == Standing::Tolerated => "The harm that remains",
             _ if !is_own => "The shortest counterexample",
-            Form::Rule => "A counterexample, without that rule",
-            Form::Repair | Form::Pick(_) => "A counterexample, with your change",
+            Form::Rule => "Without that rule",
+            Form::Repair | Form::Pick(_) => "How your change fails",
         };
         let ending = Some((trace.first + trace.steps, sentence(&report.ending)));
-        let watch = Watch { link, first: trace.first, note: String::new() };
+        let first = if self.show.is_still { u64::MAX } else { trace.first };
+        let watch = Watch { link, first, note: String::new() };
         self.show_counterexample(watch, Heading { ending, ..Heading::titled(title.to_owned()) });
     }
 }

@@ -52,10 +52,11 @@ impl LabPage {
         }
     }
 
-    /// Sets a run by hand aside, unless the tab is one that can show it.
+    /// Sets a run by hand aside, unless the tab can show it, or a task is about it.
     pub(super) fn put_stand_in(&mut self) {
         if matches!(self.show.tab, Tab::Check | Tab::Many | Tab::Practice)
             && self.is_play_on_stage()
+            && !self.guide.is_in_task()
             && self.session.as_ref().is_ok_and(|it| it.needs_stand_in() && it.journey().is_none())
         {
             self.set_play_aside();

@@ -205,6 +205,7 @@ impl LabPage {
         ]
         .concat();
         let unfold = tag!(button, class: "unfold", "aria-label": label, "data-once": true)
+            .key("unfold")
             .clicked(ctx.link().callback(move |_| PageMsg::Fix(FixMsg::Open(step))))
             .child(tag!(span).text(summary));
         section.child(unfold).into()

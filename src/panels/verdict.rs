@@ -15,28 +15,33 @@ pub fn face(standing: Standing) -> (&'static str, &'static str) {
     }
 }
 
-/// The answer and its reason. Without an explanation, the reason is the end of the counterexample.
-pub fn answer(report: &Report) -> [Tag; 3] {
+/// The answer and its reason. Without a choice or its explanation, the reason is the end of the counterexample.
+pub fn answer(report: &Report, has_choice: bool) -> [Tag; 3] {
     let (tone, sign) = face(report.standing);
     let headline = tag!(p, class: ["verdict-answer ", tone].concat())
         .child(tag!(span, "aria-hidden": "true").text([sign, " "].concat()))
         .text(report.headline.clone());
-    let violated =
-        (report.standing == Standing::Violated).then(|| ["Violated: “", &report.law, "”"].concat());
-    let reason = match (&*report.explanation, &*report.ending) {
+    let remark = match report.standing {
+        Standing::Violated => Some(["Violated: “", &report.law, "”"].concat()),
+        Standing::Tolerated if has_choice => {
+            Some("This is right: no choice here ends the harm safely.".to_owned())
+        }
+        _ => None,
+    };
+    let reason = match (if has_choice { &*report.explanation } else { "" }, &*report.ending) {
         ("", "") => None,
         ("", ending) => Some(sentence(ending)),
         (explanation, _) => Some(explanation.to_owned()),
     };
     [
         headline,
-        tag!(p, class: "verdict-law").text(violated),
+        tag!(p, class: ["verdict-remark ", tone].concat()).text(remark),
         tag!(p, class: "verdict-reason").text(reason),
     ]
 }
 
-/// A bar for each system that was measured.
-pub fn measured(rows: &[Row]) -> Tag {
+/// A bar for each system that was measured, or only for the learner's.
+pub fn measured(rows: &[Row], shows_all: bool) -> Tag {
     let row = |row: &Row| {
         let (tone, sign) = face(if row.meets_target { Standing::Meets } else { Standing::Misses });
         let share = ["--share:", &kernel::decimal::fixed(row.share, 3)].concat();
@@ -49,7 +54,8 @@ pub fn measured(rows: &[Row]) -> Tag {
             .child(tag!(b).text([sign, "\u{a0}", &row.value].concat()))
             .child(tag!(small).text(row.price.clone()))
     };
-    tag!(ul, class: "measured-choices", hidden: rows.is_empty()).children(rows.iter().map(row))
+    tag!(ul, class: "measured-choices", hidden: rows.is_empty())
+        .children(rows.iter().filter(|it| shows_all || it.is_own).map(row))
 }
 
 /// What the verdict covers.

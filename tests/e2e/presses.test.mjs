@@ -26,14 +26,13 @@ test("a double click or a double tap on Break it keeps the run, and Back undoes 
     await named(page, "Put an item").dblclick();
     await says(page, "a2");
     await press();
-    await says(page, "used up the memory");
-    await page.locator(".log", { hasText: "put a2" }).waitFor();
+    await says(page, /to the 2 in the queue.*used up the memory/);
   }
   await fault(page).click();
-  await page.locator(".log", { hasNotText: "put a2" }).waitFor();
-  await page.waitForURL((url) => url.hash.split("_").length < 4);
+  await says(page, /^(?!.*to the 2 in).*used up the memory/);
+  await page.waitForURL((url) => !url.hash.includes("Sput"));
   await page.goBack();
-  await page.locator(".log", { hasText: "put a2" }).waitFor();
+  await says(page, "to the 2 in the queue");
   await close();
 });
 
@@ -55,13 +54,13 @@ test("the repair has a button of its own, and the first step's buttons stay as t
   await close();
 });
 
-test("Start again keeps the level, and Back returns to the outcome of the run before it", async () => {
+test("Start again keeps the choice, and Back returns to the outcome of the run before it", async () => {
   const { page, close } = await newTab();
   await openLab(page, site, "tab=play", "isolation");
   await fault(page).click();
-  await choice(page, "snapshot isolation").click();
+  await choice(page, "Lock the row").click();
   await named(page, "Start again").click();
-  await page.waitForURL((url) => url.hash.includes("level=snapshot") && !url.hash.includes("cues="));
+  await page.waitForURL((url) => url.hash.includes("reads=for-update") && !url.hash.includes("cues="));
   await page.goBack();
   await says(page, /\.$/);
   assert.ok(link(page).has("cues"));

@@ -37,6 +37,7 @@ for (const { slug } of labs().filter(({ slug }) => !["whiteboard", "own-protocol
         await assertOnFirstScreen(step(page, "fix"), ...shown);
         await choice(page, text).click();
         await choice(page, text).filter({ hasText: isHarmful ? "failed in this run" : "survived this run" }).waitFor();
+        await assertOnFirstScreen(button(page, "prove"));
         await prove(page, headline);
         await page.evaluate(() => scrollTo(0, 0));
         await assertOnFirstScreen(page.locator(".verdict", { hasText: explanation }), shown[0]);

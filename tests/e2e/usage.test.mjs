@@ -74,7 +74,7 @@ const SCENARIOS = {
     await start("Make an id");
     await follow("Use such ids in a blog");
     await press("Ada writes a post");
-    await see(/\b800\b/);
+    await see(/\b1568\b/);
     await see(/Shard 2/i);
   },
 

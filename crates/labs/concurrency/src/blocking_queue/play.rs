@@ -126,9 +126,7 @@ fn of_burst(frame: &Frame<'_, BlockingQueue>, burst: &Burst) -> Outcome {
     };
     Outcome::new(
         tone,
-        &format!(
-            "The fault sent a burst: the producer {put}, and the slow {consumers} got {got}. {end}"
-        ),
+        &format!("In a burst, the producer {put}, and the slow {consumers} got {got}. {end}"),
     )
 }
 
@@ -378,7 +376,7 @@ mod tests {
 
     #[test]
     fn a_request_of_the_fault_is_not_called_the_users() {
-        says("by-hand", &["break"], "The fault sent a burst: the producer put 6 items");
+        says("by-hand", &["break"], "In a burst, the producer put 6 items");
         says("by-hand", &["break", "wake:0"], "The burst’s put of a7 woke, but blocks again");
         says("by-hand", &["break", "get", "put"], "Your put of a8 blocks");
     }

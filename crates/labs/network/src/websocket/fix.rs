@@ -12,7 +12,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             "way=polling",
             Violates(
                 NOTHING,
-                "The connection breaks while the response with the news is on its way. The server counts that news as \
+                "The connection breaks while the response with the message is on its way. The server counts it as \
                  delivered, so the next poll does not get it.",
             ),
         ),
@@ -30,7 +30,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             "retry=100",
             Violates(
                 NOTHING,
-                "The news is lost with the old connection. However soon the page is back, the new connection carries \
+                "The message is lost with the old connection. However soon the page is back, the new connection carries \
                  only what the server sends from then on.",
             ),
         )
@@ -41,7 +41,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             Violates(
                 NOTHING,
                 "The browser does reconnect, but these events have no ids. So the browser cannot say what it has \
-                 missed, and the new response carries only later news.",
+                 missed, and the new response carries only later messages.",
             ),
         ),
     ],

@@ -12,8 +12,8 @@ pub(super) const FIX: FixSpec = FixSpec {
             "lock=redlock&servers=3",
             Violates(
                 ONCE,
-                "Redlock’s keys expire too. Buyer A loses a key, so B gets a majority while A still acts as the \
-                 holder. Both read that the seat is free, and both write.",
+                "The lock expires on each server too. So B gets a majority of them while A still acts as the holder. Both \
+                 read that the seat is free, and both write.",
             ),
         ),
         Choice::new(
@@ -21,8 +21,8 @@ pub(super) const FIX: FixSpec = FixSpec {
             "guard=token-on-write",
             Violates(
                 ONCE,
-                "The lock expires, and both buyers read that the seat is free before either writes. Their writes \
-                 then arrive in token order, so both pass.",
+                "Each lock has a higher number, its token. The lock of A expires, and both buyers read that the seat is \
+                 free. Then A writes with token 1, and B with token 2. Neither token is old, so both writes pass.",
             ),
         )
         .in_code(2),

@@ -21,8 +21,8 @@ pub(super) const FIX: FixSpec = FixSpec {
             "ranking=bm25",
             Violates(
                 REPEATS_WIN,
-                "This query scores only “Thai”, and text 7 says only that word, 100 times. Those repeats outweigh its \
-                 length. BM25 keeps the lead small, and is the usual choice for long texts, but it is no spam filter.",
+                "The model checker tries another query, which scores only “Thai”, and a text that says that word 100 times. \
+                 Those repeats still win. BM25 keeps the lead small, and is the usual choice, but it is no spam filter.",
             ),
         ),
         Choice::new(

@@ -20,9 +20,8 @@ pub(super) const FIX: FixSpec = FixSpec {
             "Keep the time of each pass, and count recent ones",
             "algorithm=sliding-log",
             Costs(
-                "A sliding log counts the real passes of the last window’s length, so there \
-                 is no reset to aim at. The cost: the limiter stores one timestamp for each \
-                 pass of each client.",
+                "A sliding log counts the real passes of the last window’s length. It is never reset, so two bursts \
+                 cannot add up. The cost: the limiter stores one timestamp for each pass of each client.",
             ),
         ),
         Choice::new(

@@ -36,7 +36,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
         Choice::new(
-            "Resend until acknowledged, then forget the order",
+            "Resend, and let a service forget undone orders",
             "mistake=no-tombstone",
             Violates(
                 WHAT_ENDED_IS_WHOLE,

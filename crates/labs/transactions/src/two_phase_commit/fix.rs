@@ -22,8 +22,8 @@ pub(super) const FIX: FixSpec = FixSpec {
             "protocol=none",
             Violates(
                 ALL_AGREE,
-                "One participant commits its part at once, and cannot roll it back. The responses are late, so the \
-                 coordinator refuses the order. The dish is gone anyway.",
+                "One participant takes the dish and commits at once, so it cannot roll back. The coordinator times out, \
+                 and refuses the order. But the dish stays taken.",
             ),
         ),
         Choice::new(
