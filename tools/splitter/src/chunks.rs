@@ -244,9 +244,21 @@ impl Split {
                 chunks.insert(if is_own { chunks.len() } else { 0 }, chunk.clone());
             }
         }
+        add_own_chunks(&mut needs, folder)?;
         fs::write(glue, glue::with_loader(&text, &needs)?)?;
         record(&needs, folder)
     }
+}
+
+/// The compiler merges equal functions, which can leave a root with shared code alone. The loader names files by
+/// their roots, so that root gets an empty module.
+fn add_own_chunks(needs: &mut Needs, folder: &Path) -> Result<()> {
+    for (root, chunks) in needs {
+        if chunks.last().is_none_or(|last| last.file.starts_with(SHARED)) {
+            chunks.push(Chunk::write(b"\0asm\x01\0\0\0", root, folder)?);
+        }
+    }
+    Ok(())
 }
 
 /// The lab or the page that is always here before this root is wanted.
@@ -324,6 +336,21 @@ impl Chunk {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_root_with_shared_code_alone_gets_a_file_of_its_own() {
+        let folder = tempfile::tempdir().unwrap();
+        let chunk = |name| Chunk::write(b"code", name, folder.path()).unwrap();
+        let mut needs = Needs::from([
+            ("cdn".to_owned(), vec![chunk(SHARED), chunk("cdn")]),
+            ("page_fix_cdn".to_owned(), vec![chunk(SHARED)]),
+        ]);
+        add_own_chunks(&mut needs, folder.path()).unwrap();
+        assert_eq!(needs["cdn"].len(), 2);
+        let own = &needs["page_fix_cdn"][1].file;
+        assert!(own.starts_with("page-fix-cdn-"));
+        wasmparser::validate(&fs::read(folder.path().join(own)).unwrap()).unwrap();
+    }
 
     #[test]
     fn who_opens_a_lab_goes_on_from_what_is_there() {
