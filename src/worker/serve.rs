@@ -8,7 +8,7 @@ use kernel::check::Memory;
 use lab_kit::check::findings::{Count, Order};
 use lab_kit::check::job::Job;
 use lab_kit::check::scope::ticks;
-use lab_kit::fix::Examination;
+use lab_kit::examination::Examination;
 use lab_kit::web::real::Work;
 use lab_kit::{Chunk, Entry, Listing, Missing, chunk};
 use labs::comparisons::Task;

@@ -30,7 +30,7 @@ const JOBS: [&str; 5] = ["check", "lab", "measure", "view", "web"];
 const RACE: &str = "commit_protocols";
 
 /// These count as the module `entry`. An entry holds the others, and they are used through the entry.
-const OF_ENTRY: [&str; 4] = ["declaration", "guide", "lab_view", "play"];
+const OF_ENTRY: [&str; 5] = ["declaration", "fix", "guide", "lab_view", "play"];
 
 /// A crate's root.
 const ROOT: &str = "lib";

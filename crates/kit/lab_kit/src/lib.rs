@@ -9,7 +9,8 @@
 //! | `article` | the text of a lesson, and what its figures and sequence diagrams show |
 //! | [`guide`] | stories and challenges |
 //! | [`play`] | the tab *Play*: its buttons and fields, its fault, its sentences, and drivers |
-//! | [`fix`] | its choices, and their verdicts |
+//! | [`fix`] | its choices, and what judges them |
+//! | [`examination`] | the search or measurement behind their verdicts |
 //! | [`check`] | small systems, budgets, counterexamples, grids, trials |
 //! | [`measure`] | formulas and tables of many runs |
 //! | [`question`] | the questions of *Check* and *Many runs* |
@@ -22,6 +23,7 @@ pub mod answer;
 pub mod article;
 pub mod check;
 pub mod chunk;
+pub mod examination;
 pub mod fix;
 pub mod golden;
 pub mod guide;

@@ -1,17 +1,12 @@
 //! The steps *Fix it* and *Prove it*: the learner chooses a change, and a search or a measurement judges it.
 //!
 //! A choice is only parameter values, so a link carries it, and values that were set by hand are judged in the same
-//! way. A lab declares wording and settings. Each verdict is computed: see [`Examination`].
+//! way. A lab declares wording and settings. Each verdict is computed: see [`examination`](crate::examination).
 
-mod examination;
-mod measurement;
-mod proof;
+mod judge;
 mod report;
-mod system;
 
-pub use examination::Examination;
-pub use measurement::{Measurement, Price, Target};
-pub use proof::Proof;
+pub use judge::{Measurement, Price, Proof, Target};
 pub use report::{Report, Row, Standing};
 
 use crate::Entry;
@@ -102,7 +97,7 @@ impl FixSpec {
         FixSpec { form: Form::Repair, choices: &[], judge: Judge::Proof(Proof::NONE) };
 
     /// Whether a choice or the naive version sets a parameter, by its key.
-    fn sets(&self, entry: &Entry, key: &str) -> bool {
+    pub(crate) fn sets(&self, entry: &Entry, key: &str) -> bool {
         let changes = self.choices.iter().map(|choice| choice.change).chain([entry.naive_change()]);
         changes.flat_map(pairs).any(|(other, _)| other == key)
     }

@@ -91,7 +91,7 @@ pub struct Row {
 
 impl Report {
     /// The same with a choice's explanation, if that fits.
-    pub(super) fn explained_by(self, choice: Option<&Choice>) -> Report {
+    pub(crate) fn explained_by(self, choice: Option<&Choice>) -> Report {
         let explanation = match (choice.map(|it| it.explanation), self.standing) {
             (Some(Explanation::Violates(law, text)), Standing::Harmed | Standing::Violated)
                 if law == self.law =>

@@ -13,7 +13,7 @@
 //!
 //! `titled.TITLE.WORDS.` may stand before any of these. Title and words are in Base64 too.
 
-use super::{Challenge, Goal, Judging, Outcome, Task, choice_task};
+use super::{Challenge, Goal, Judging, Task};
 use crate::Entry;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
@@ -29,6 +29,8 @@ const TITLED: &str = "titled";
 
 /// The first part of the code of a task with the choices of *Fix it*.
 const CHOOSE: &str = "choose";
+/// Its one allowed move. That has the form of a parameter, so no action is allowed.
+const CHOICE: &str = "a choice=";
 
 fn text(coded: &str) -> Option<String> {
     String::from_utf8(BASE64.decode(coded).ok()?).ok()
@@ -117,7 +119,7 @@ impl Assignment {
                 CHOOSE if last > START_MAX => return Err(unknown()),
                 CHOOSE => (
                     "Look at the fault, and make one choice.".to_owned(),
-                    choice_task::MOVE.to_owned(),
+                    CHOICE.to_owned(),
                     last + STEPS_AFTER,
                 ),
                 key => (
@@ -243,7 +245,7 @@ impl Assignment {
 
     /// Whether its solution is one of those choices.
     pub fn is_choice(&self) -> bool {
-        self.may == [choice_task::MOVE]
+        self.may == [CHOICE]
     }
 
     /// The task to change the text of a recipe so that it meets its own goals.
@@ -300,23 +302,12 @@ impl Assignment {
         Task { from: &self.from, goals: &self.goals, may, moves: self.moves, steps: self.steps }
     }
 
-    /// Begins to [judge](Task::judge) a recipe.
-    pub fn judging(&self, entry: &'static Entry, recipe: &Recipe) -> Judging<'static> {
+    /// Begins to [judge](Task::judge) a recipe by its runs.
+    pub(crate) fn judging_runs<'a>(&self, entry: &'a Entry, recipe: &Recipe) -> Judging<'a> {
         let (it, recipe) = (self.clone(), recipe.clone());
         Judging::new(async move {
-            if it.is_choice() {
-                return choice_task::rule(entry, &entry.begin(&it.from)?, &recipe).await;
-            }
             let may = it.allowed();
             it.task(&may).rule(entry, &recipe).await
         })
-    }
-
-    /// See [`Task::judge`].
-    ///
-    /// # Errors
-    /// When the recipe does not fit this lab.
-    pub fn judge(&self, entry: &'static Entry, recipe: &Recipe) -> Result<Outcome, String> {
-        Ok(self.judging(entry, recipe).finish()?.outcome)
     }
 }

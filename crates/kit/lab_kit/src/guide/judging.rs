@@ -21,12 +21,12 @@ pub struct Ruling {
     /// The goals in words, where a text names them and not the task.
     pub words: Vec<String>,
     /// What was tried, where the lab says so itself.
-    pub(super) scope: Option<String>,
+    pub(crate) scope: Option<String>,
 }
 
 impl Ruling {
     /// The ruling on one run.
-    pub(super) fn of(
+    pub(crate) fn of(
         moves: Vec<String>,
         violated_rule: Option<String>,
         findings: Vec<Finding>,
@@ -50,7 +50,7 @@ impl Ruling {
 pub struct Judging<'a, T = Ruling>(Pin<Box<dyn Future<Output = Result<T, String>> + 'a>>);
 
 impl<'a, T> Judging<'a, T> {
-    pub(super) fn new(work: impl Future<Output = Result<T, String>> + 'a) -> Self {
+    pub(crate) fn new(work: impl Future<Output = Result<T, String>> + 'a) -> Self {
         Judging(Box::pin(work))
     }
 
@@ -76,7 +76,7 @@ impl<'a, T> Judging<'a, T> {
 }
 
 /// Ends one call of [`Judging::advance`].
-pub(super) fn pause() -> impl Future<Output = ()> {
+pub(crate) fn pause() -> impl Future<Output = ()> {
     let mut has_paused = false;
     std::future::poll_fn(move |_| match std::mem::replace(&mut has_paused, true) {
         true => Poll::Ready(()),

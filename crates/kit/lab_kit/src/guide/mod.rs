@@ -4,7 +4,6 @@
 //! from a recipe alone, under fixed seeds, so the page and the command line agree.
 
 mod assignment;
-mod choice_task;
 mod gesture;
 mod goal;
 mod judging;
@@ -22,6 +21,7 @@ pub use gesture::Gesture;
 pub use gesture::Touch;
 pub use goal::{Finding, figure_text};
 pub use goal::{Goal, Hazard, measure};
+pub(crate) use judging::pause;
 pub use judging::{Judging, Ruling, SEEDS};
 pub use practice::{GuessTopic, Practice};
 pub use scenario::{Scenario, Work};

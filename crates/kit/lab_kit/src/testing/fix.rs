@@ -1,6 +1,7 @@
 //! Plays and judges every choice of a lab as a learner would, and pins what the learner reads.
 
-use crate::fix::{Examination, FixSpec, Form, Report, Standing};
+use crate::examination::Examination;
+use crate::fix::{FixSpec, Form, Report, Standing};
 use crate::guide::told;
 use crate::play::Incident;
 use crate::play::history::{self, Press};

@@ -2,7 +2,8 @@
 
 use crate::runner::folder_of;
 use lab_kit::Entry;
-use lab_kit::fix::{Examination, Explanation, Form};
+use lab_kit::examination::Examination;
+use lab_kit::fix::{Explanation, Form};
 use lab_kit::guide::Assignment;
 use std::fs;
 use std::task::{Context, Poll, Waker};

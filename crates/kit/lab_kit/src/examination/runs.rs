@@ -1,75 +1,14 @@
 //! Many runs as the judge of a choice. All choices get the same seeds.
 
-use super::examination::Work;
+use super::Work;
 use super::system::System;
-use super::{FixSpec, Form, Report, Row, Standing};
 use crate::Entry;
+use crate::fix::{FixSpec, Form, Measurement, Report, Row, Standing};
 use crate::measure::numbers::counted;
 use crate::measure::sheet::Sheet;
 use crate::question::{Measure, Quantity};
 use kernel::Machine;
-use kernel::sweep::{self, Chunk, Length, Plan, Table};
-
-/// A measurement of the harm of *Break it*.
-#[derive(Clone, Copy, Debug)]
-pub struct Measurement {
-    /// A question that the quantity answers: “How many requests fail?”.
-    pub question: &'static str,
-    /// The workload and the fault, as a scene. Without a preset it changes the opening of *Play*. The learner's choice,
-    /// and the values that the learner has changed, overrule it.
-    pub scene: &'static str,
-    /// That system, in words that follow “For”.
-    pub system: &'static str,
-    /// The number of runs of each choice.
-    pub seeds: u32,
-    /// How much of each run is measured, unless it is the lab's usual length.
-    pub length: Option<Length>,
-    /// The harm's name and unit.
-    pub quantity: Quantity,
-    /// Its value in one run.
-    pub measure: Measure,
-    /// What a good choice reaches, in the unit of the quantity.
-    pub target: Target,
-    /// What a choice pays for that.
-    pub price: Option<Price>,
-}
-
-/// The bound on a mean.
-#[derive(Clone, Copy, Debug)]
-pub enum Target {
-    /// Less is better.
-    AtMost(f64),
-    /// More is better.
-    AtLeast(f64),
-}
-
-/// A second quantity of a measurement.
-#[derive(Clone, Copy, Debug)]
-pub struct Price {
-    /// Its name and unit.
-    pub quantity: Quantity,
-    /// Its value in one run.
-    pub measure: Measure,
-    /// What a good choice must keep to, so that giving up the work is no fix.
-    pub limit: Option<Target>,
-}
-
-impl Target {
-    fn is_met(self, value: Option<f64>) -> bool {
-        value.is_some_and(|value| match self {
-            Target::AtMost(bound) => value <= bound,
-            Target::AtLeast(bound) => value >= bound,
-        })
-    }
-
-    fn write(self, quantity: Quantity) -> String {
-        let (side, bound) = match self {
-            Target::AtMost(bound) => ("at most", bound),
-            Target::AtLeast(bound) => ("at least", bound),
-        };
-        format!("{}: {side} {}", quantity.title, quantity.write(bound))
-    }
-}
+use kernel::sweep::{self, Chunk, Plan, Table};
 
 /// The runs of one system.
 struct Candidate {

@@ -1,14 +1,14 @@
 //! Model checking as the judge of a choice.
 
-use super::examination::Work;
+use super::Work;
 use super::system::System;
-use super::{FixSpec, Report, Standing};
 use crate::Entry;
 use crate::answer::Search;
 use crate::check::findings::{Answer, End, Order};
 use crate::check::job::Job;
 use crate::check::scope::{budgets, read_limits};
 use crate::check::words;
+use crate::fix::{FixSpec, Proof, Report, Standing};
 use crate::measure::numbers::list;
 use kernel::check::Memory;
 use kernel::{Budgets, FaultRates, Kind, Recipe, link};
@@ -18,32 +18,7 @@ const STATES: u64 = 500_000;
 /// The states of one slice. One state of a large model may take a millisecond.
 const STATES_AT_ONCE: u32 = 32;
 
-/// A search for the harm of *Break it*, and for a violation of any other property.
-#[derive(Clone, Copy, Debug)]
-pub struct Proof {
-    /// A question whose answer is yes if the harm is possible: “Can a seat be sold twice?”.
-    pub question: &'static str,
-    /// The property that the harm violates, or the situation that it is.
-    pub harm: &'static str,
-    /// The values that make the opening of *Play* small enough, as in `seats=1&buyers=2`. A preset's key may come
-    /// first. The learner's choice, and the values that the learner has changed, overrule them.
-    pub scene: &'static str,
-    /// That system, in words that follow “For”. It names the size, and the horizon if the model has one.
-    pub system: &'static str,
-    /// The budgets, as in `crashes=1&orders=2`, with the fault of *Break it* among them. All others are zero.
-    pub budgets: &'static str,
-    /// Where no choice ends the harm: the labs that go on from there, by their slugs. A choice is then right if nothing
-    /// else breaks.
-    pub unavoidable: &'static [&'static str],
-}
-
-impl Proof {
-    /// The defaults.
-    pub const NONE: Proof =
-        Proof { question: "", harm: "", scene: "", system: "", budgets: "", unavoidable: &[] };
-}
-
-/// Such a search under way.
+/// The search of a [`Proof`] under way.
 pub(super) struct Searching {
     entry: &'static Entry,
     proof: Proof,

@@ -1,8 +1,8 @@
 //! The system that is judged: a lab's scene, with all that the learner has chosen or changed.
 
-use super::FixSpec;
 use crate::Entry;
 use crate::check::coverage::pairs;
+use crate::fix::FixSpec;
 use kernel::{Range, Recipe};
 
 /// The learner's system at the size and under the workload of a scene.

@@ -1,13 +1,18 @@
-//! The work behind a verdict, in slices. A worker, a task and the tests all run this.
+//! The work behind a verdict of *Prove it*, in slices. A worker, a task and the tests all run this.
 
-use super::measurement::Measuring;
-use super::proof::Searching;
-use super::{Choice, FixSpec, Judge, Report};
+mod runs;
+mod search;
+mod system;
+mod task;
+
+use crate::fix::{Choice, FixSpec, Judge, Report};
 use crate::{Chunk, Entry, Missing, chunk};
 use kernel::check::Memory;
+use runs::Measuring;
+use search::Searching;
 
 /// A search or a measurement.
-pub(super) trait Work {
+trait Work {
     /// Does one slice; false when the work is done.
     fn advance(&mut self) -> bool;
     /// The verdict, as far as the work has come.

@@ -1,20 +1,33 @@
 //! Tasks whose solution is one of the choices of *Fix it*. They have the judge of *Prove it*.
 
-use super::Finding;
-use super::judging::{Ruling, pause};
+use super::Examination;
 use crate::Entry;
-use crate::fix::{Examination, Form, Judge};
+use crate::fix::{Form, Judge};
+use crate::guide::{Assignment, Finding, Judging, Outcome, Ruling, pause};
 use kernel::Recipe;
 
-/// The task's one allowed move. It has the form of a parameter, so no action is allowed.
-pub(super) const MOVE: &str = "a choice=";
+impl Assignment {
+    /// Begins to judge a recipe: by the verdict on its choice, or else as [`Task::judge`](crate::guide::Task::judge)
+    /// does.
+    pub fn judging(&self, entry: &'static Entry, recipe: &Recipe) -> Judging<'static> {
+        if !self.is_choice() {
+            return self.judging_runs(entry, recipe);
+        }
+        let (start, recipe) = (self.with(|task| entry.begin(task.from)), recipe.clone());
+        Judging::new(async move { rule(entry, &start?, &recipe).await })
+    }
+
+    /// Judges a recipe to the end.
+    ///
+    /// # Errors
+    /// When the recipe does not fit this lab.
+    pub fn judge(&self, entry: &'static Entry, recipe: &Recipe) -> Result<Outcome, String> {
+        Ok(self.judging(entry, recipe).finish()?.outcome)
+    }
+}
 
 /// Judges the parameter values of a recipe. Its seed and its user actions do not count.
-pub(super) async fn rule(
-    entry: &'static Entry,
-    start: &Recipe,
-    recipe: &Recipe,
-) -> Result<Ruling, String> {
+async fn rule(entry: &'static Entry, start: &Recipe, recipe: &Recipe) -> Result<Ruling, String> {
     let spec = entry.load_fix().await.map_err(|why| why.to_string())?;
     let is_solution =
         |nth: &usize| spec.with_choice(entry, &start.params, Some(*nth)) == recipe.params;
