@@ -286,7 +286,9 @@ impl LabPage {
         }
         let is_unfinished =
             self.session.as_ref().is_ok_and(|it| it.needs_more_presses() || it.is_refused());
-        if let Some(step) = taken.filter(|step| *step != Step::Use || !is_unfinished) {
+        // A choice gets its tick from a right verdict.
+        let is_done = |step: &Step| *step == Step::Break || *step == Step::Use && !is_unfinished;
+        if let Some(step) = taken.filter(is_done) {
             self.tick(ctx, step);
         }
         self.renew(ctx);

@@ -38,7 +38,7 @@ test("a fix survives the run and fails the proof, and the counterexample leads b
   await prove(page, TEMPTING.explanation);
   await page.locator(".stage-heading p.tone-lost").waitFor({ timeout: 60_000 });
   assert.equal(link(page).get("by-hand"), "on", "the address is still the learner's run");
-  assert.equal(await progress(page), "used broken fixed");
+  assert.equal(await progress(page), "used broken");
   await named(page, "Try another choice").click();
   await says(page, sentence);
   assert.match(await choice(page, TEMPTING.text).innerText(), /counterexample/);
@@ -74,7 +74,7 @@ test("the step can be skipped, and a parameter that is changed by hand gets the 
   const { page, close } = await open("one-seat");
   await button(page, "break").press("Enter");
   await named(page, "Skip").waitFor();
-  assert.equal(await page.evaluate(() => document.activeElement.closest("[data-step]").dataset.step), "fix");
+  await step(page, "fix").locator("h2:focus").waitFor();
   await named(page, "Skip").click();
   await page.locator(".verdict", { hasText: BROKEN.headline }).waitFor();
   await named(page, "Back to my run").click();

@@ -98,7 +98,7 @@ test("on a small phone, the sentence and the question are in sight", async () =>
   await page.getByRole("button", { name: /^Open “Prove it”/ }).press("Enter");
   await named(page, "Check every execution").press("Enter");
   await page.locator(".verdict-answer").waitFor();
-  assert.equal(await page.evaluate(() => document.activeElement.closest("[data-step]").dataset.step), "prove");
+  await page.locator("[data-step=prove] :focus").waitFor();
   assert.ok((await boxOf(page.locator(".verdict-answer"))).y >= 0);
   await close();
 });

@@ -7,7 +7,7 @@ import { inflateRawSync } from "node:zlib";
 
 import { design, runs } from "./support/board.mjs";
 import { loadAnew } from "./support/chromium.mjs";
-import { choice, pinned, prove, step } from "./support/steps.mjs";
+import { choice, pinned, prove } from "./support/steps.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
 
@@ -237,8 +237,7 @@ test("two steps of Play are kept, and the other two complete the lab", async () 
   await page.goto(`${site}#/teach`);
   await page.evaluate((all) => Object.assign(localStorage, all), { ...storage, "faultline.progress.chat": "used broken proved" });
   await loadAnew(page, site, link);
-  await page.locator(".play-outcome[data-tone=wait] .result", { hasText: /ramen is refused/ }).waitFor();
-  await step(page, "fix").getByRole("button").click();
+  await page.locator(".play-outcome .result", { hasText: /ramen is refused/ }).waitFor();
   await choice(page, pinned("saga").find((it) => it.standing === "PROVED").text).click();
   await prove(page, "Proved");
   await page.goto(`${site}#/`);

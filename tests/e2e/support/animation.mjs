@@ -51,7 +51,7 @@ async function perform(page, shoot) {
 
   async function request(step, readingMs, hasText) {
     await press(step, hasText);
-    await until(page, (it) => document.querySelector(it), `[data-step=${step}][data-done]`);
+    await until(page, (it) => document.querySelector(it), `[data-step=${step}]:is([data-done], :has([aria-pressed=true]))`);
     while (await has(".transport [aria-label=Pause]")) {
       await playFor(page, REQUEST.playedMs);
       await shoot(REQUEST.delay);
