@@ -27,7 +27,7 @@ pub struct Controls {
     pub(super) follow_tab: fn(&mut LabPage, &Context<LabPage>),
     pub(super) prepare: fn(&mut LabPage),
     pub(super) load_fix: fn(&mut LabPage, &Context<LabPage>),
-    pub(super) fix_step: fn(&LabPage, &Context<LabPage>, Step) -> Vec<Tag>,
+    pub(super) fix_step: fn(&LabPage, &Context<LabPage>, Step) -> Vec<Html>,
     pub(super) judge_on: fn(&mut Guide, &mut Session, &dyn Fn() -> bool) -> bool,
     pub(super) embed: Layout<Tag>,
     pub(super) side: Layout<Option<Vec<Html>>>,

@@ -14,21 +14,18 @@ use yew::prelude::*;
 
 impl LabPage {
     /// The parts of an open step below its heading.
-    pub(super) fn fix_step(&self, ctx: &Context<Self>, step: Step) -> Vec<Tag> {
-        let failure = self
-            .fixing
-            .failure
-            .as_deref()
-            .map(|why| tag!(p, class: "error", role: "alert").text(sentence(why)));
-        match ctx.props().lab.fix() {
-            None if failure.is_none() => vec![tag!(p).text("Loading…")],
-            None => failure
-                .into_iter()
-                .chain([button(ctx, "", "Try again", move || FixMsg::Open(step))])
-                .collect(),
-            Some(spec) if step == Step::Fix => self.choices(ctx, spec),
-            Some(spec) => self.proof(ctx, spec).into_iter().chain(failure).collect(),
-        }
+    pub(super) fn fix_step(&self, ctx: &Context<Self>, step: Step) -> Vec<Html> {
+        let failure = self.fixing.failure.as_deref();
+        let failure = failure.map(|why| tag!(p, class: "error", role: "alert").text(sentence(why)));
+        let parts = match (ctx.props().lab.fix(), failure) {
+            (None, None) => vec![tag!(p).text("Loading…")],
+            (None, Some(failure)) => {
+                vec![failure, button(ctx, "", "Try again", move || FixMsg::Open(step))]
+            }
+            (Some(spec), _) if step == Step::Fix => self.choices(ctx, spec),
+            (Some(spec), failure) => return self.proof(ctx, spec, failure),
+        };
+        parts.into_iter().map(Html::from).collect()
     }
 
     fn choices(&self, ctx: &Context<Self>, spec: &FixSpec) -> Vec<Tag> {
@@ -54,7 +51,8 @@ impl LabPage {
         ]
     }
 
-    fn proof(&self, ctx: &Context<Self>, spec: &FixSpec) -> Vec<Tag> {
+    /// Always three parts, so that the status stays the same element, and a screen reader hears the verdict.
+    fn proof(&self, ctx: &Context<Self>, spec: &FixSpec, failure: Option<Tag>) -> Vec<Html> {
         let (fixing, report) = (&self.fixing, self.fixing.report());
         let (start, busy) = match spec.judge {
             Judge::Proof(_) => ("Check every execution", "Model checking…"),
@@ -71,7 +69,7 @@ impl LabPage {
             .map_or(spec.question().to_owned(), |it| [it, &initial.to_lowercase(), rest].concat());
         let status = tag!(div, class: "verdict", role: "status", "data-standing": report.map(|it| it.standing.label()))
             .children(report.into_iter().flat_map(|it| verdict::answer(it, fixing.chosen.is_some())));
-        let mut parts = vec![tag!(p).text(question), status];
+        let mut parts = Vec::new();
         match report {
             Some(report) => parts.extend([
                 verdict::measured(&report.rows, fixing.incident.is_some()),
@@ -84,7 +82,8 @@ impl LabPage {
                 parts.push(button(ctx, class, start, || FixMsg::Prove));
             }
         }
-        parts
+        let rest = parts.into_iter().chain(failure).map(Html::from).collect();
+        vec![tag!(p).text(question).into(), status.into(), rest]
     }
 
     /// The way back to the choices, and to more about a verdict.

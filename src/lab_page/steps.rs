@@ -138,8 +138,7 @@ impl LabPage {
         let uses =
             || self.requests(ctx, session, steps).into_iter().chain([restarts.into()]).collect();
         let late = |step| {
-            let parts = self.controls.map(|controls| (controls.fix_step)(self, ctx, step));
-            parts.into_iter().flatten().map(Html::from).collect()
+            self.controls.map(|controls| (controls.fix_step)(self, ctx, step)).unwrap_or_default()
         };
         let (incident, spec) = (fixing.incident.as_ref(), lab.fix());
         let request = incident.and_then(|it| it.request.clone());
@@ -194,7 +193,8 @@ impl LabPage {
             "data-folded": !is_open, "aria-current": (self.next_step() == Some(step)).then_some("step"))
         .child(heading);
         if is_open {
-            return section.children(parts()).into();
+            // As one child, the parts leave the heading and its focus alone when their number changes.
+            return section.child(Html::from_iter(parts())).into();
         }
         let label = [
             "Open “",
