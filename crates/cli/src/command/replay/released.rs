@@ -97,6 +97,13 @@ fn links_show_the_same_runs() {
     assert_eq!(replay_links(|lab| !["own-protocol", labs::on_call::SLUG].contains(&lab)), 768);
 }
 
+/// What released sentences said of other versions of their system. That would give away the answer of *Fix it*.
+const WITHHELD: [&str; 3] = [
+    " Writer 1 still had leased numbers, and four schemes never need that server.",
+    "In BM25, ",
+    " To fix that, choose “Read your writes”.",
+];
+
 /// The numbers of a sentence, and the values that it quotes.
 fn values(sentence: &str) -> Vec<&str> {
     let numbers = sentence.split(|sign: char| !sign.is_ascii_digit() && !".,".contains(sign));
@@ -109,6 +116,7 @@ fn values(sentence: &str) -> Vec<&str> {
 fn the_steps_of_play_have_the_same_outcomes() {
     let (links, sentences) = (rows("2a204147/links.tsv"), rows("2a204147/sentences.tsv"));
     assert_eq!([links.len(), sentences.len()], [133; 2]);
+    let mut changed = Vec::new();
     for (link, row) in links.iter().zip(&sentences) {
         let [lab, preset, sentence, tone] = &row[..] else { panic!("{row:?}") };
         assert_eq!(link[..2], row[..2]);
@@ -122,10 +130,15 @@ fn the_steps_of_play_have_the_same_outcomes() {
             Tone::Wait | Tone::Lock => "wait",
             Tone::Lost => "lost",
         };
-        assert_eq!(shown, tone, "{what}");
+        // A false positive is the harm that *Fix it* asks about.
+        let tone = if sentence.starts_with("False positive") { "lost" } else { tone };
+        let sentence = WITHHELD.iter().fold(sentence.clone(), |rest, it| rest.replace(it, ""));
         let present = values(&outcome.text);
-        assert!(values(sentence).iter().all(|value| present.contains(value)), "{what}");
+        if shown != tone || !values(&sentence).iter().all(|value| present.contains(value)) {
+            changed.push(format!("{what}; {shown} was {tone}"));
+        }
     }
+    assert!(changed.is_empty(), "{}", changed.join("\n"));
 }
 
 #[test]

@@ -89,12 +89,13 @@ kernel::worded! {
         Dead { message: Message, receives: u32 } = Sense::mark(Lost),
             "{message} moves to the dead-letter queue after receive {receives}";
         Gone { message: Message } = Sense::mark(Lost), "{message} is lost: deleted before the work, and never charged";
-        Abandoned { message: Message } = Sense::mark(Lost), "{message} stays uncharged, after only one delivery";
         Crashed { worker: u8 } = Sense::mark(Lost), "worker {worker} crashes";
         Restarted { worker: u8 } = Sense::mark(Ok), "worker {worker} restarts";
         Draining = Sense::mark(Wait), "the producer pauses until the queue is empty";
         Grown { lanes: u8 } = Sense::mark(Wait), "there are {lanes} queue partitions now";
         Refused { worker: u8, message: Message } = Sense::mark(Wait),
             "the queue refuses worker {worker}’s late delete of {message}";
+        // A run by hand hashes its facts, so a new one comes last.
+        Abandoned { message: Message } = Sense::mark(Lost), "{message} stays uncharged, after only one delivery";
     }
 }
