@@ -79,7 +79,7 @@ test("the step can be skipped, and a parameter that is changed by hand gets the 
   await page.locator(".verdict", { hasText: BROKEN.headline }).waitFor();
   await named(page, "Back to my run").click();
   assert.equal(await current(page), "fix");
-  await page.getByText("Parameters", { exact: true }).click();
+  await page.locator("[data-fold=parameters] > summary").click();
   await page.locator("[data-fold=parameters]").getByLabel("Lock", { exact: true }).selectOption({ label: "row lock" });
   await prove(page, "Proved");
   assert.equal(await page.locator(".choices [aria-pressed=true]").count(), 0);

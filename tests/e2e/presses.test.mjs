@@ -28,9 +28,11 @@ test("a double click or a double tap on Break it keeps the run, and Back undoes 
     await press();
     await says(page, /to the 2 in the queue.*used up the memory/);
   }
+  await page.waitForURL(/when-full=unbounded/);
+  const before = link(page).get("cues");
   await fault(page).click();
   await says(page, /^(?!.*to the 2 in).*used up the memory/);
-  await page.waitForURL((url) => !url.hash.includes("Sput"));
+  await page.waitForURL(() => link(page).get("cues") !== before);
   await page.goBack();
   await says(page, "to the 2 in the queue");
   await close();
