@@ -59,7 +59,7 @@ kernel::params! {
         minor points: u32 = 0, Range::Choice(&["names", "seed"]), "ring points from",
             labels: &["the shards’ names", "the seed"];
         /// Where a key’s replicas go. The walk around the ring can skip shards and zones that already hold the key.
-        /// Taking the next points, whoever owns them, is a mistake.
+        /// Taking the next points is a mistake, because one shard can own several of them.
         minor replicas_on: bool = 0, Range::Choice(&["next-shards", "next-points"]), "replicas go to",
             labels: &["the next shards", "the next points"];
     }
