@@ -70,10 +70,14 @@ fn gather() -> io::Result<(String, String)> {
     for (slug, lab) in labs()? {
         // `lesson_macro` reports the mistakes of a lesson.
         let Ok(lesson) = fs::read_to_string(lab.join("lesson.md")) else { continue };
-        cards += &format!("{slug}\n{}\n", sections(&lesson, |title| title == "in an interview"));
-        let lesson =
-            sections(&lesson, |title| !matches!(title, "sources" | "what to do next" | "remember"));
-        let paragraphs: Vec<_> = lesson.lines().filter(|line| line.ends_with('.')).collect();
+        let card = sections(&lesson, |title| title == "in an interview");
+        let text = sections(&lesson, |title| {
+            !matches!(title, "sources" | "what to do next" | "remember" | "in an interview")
+        });
+        let paragraphs =
+            text.lines().map(str::to_owned).chain(card.lines().map(|line| format!("? {line}")));
+        let paragraphs: Vec<_> = paragraphs.filter(|line| line.ends_with('.')).collect();
+        cards += &format!("{slug}\n{card}\n");
         lines += &format!("{slug}\n{}\n\n", paragraphs.join("\n"));
     }
     Ok((cards, lines))

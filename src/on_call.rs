@@ -42,7 +42,7 @@ fn draw((): ()) -> Html {
         },
         place: |key, on_leave| Place::of(SLUG, Some(key)).map(|it| it.line(on_leave)),
         is_won: |key| Progress::of(SLUG).has(&[progress::TASK, key].concat()),
-        note_won: |key| Progress::of(SLUG).note(SLUG, &[progress::TASK, key].concat()),
+        note_won: |key| Progress::of(SLUG).note(&[progress::TASK, key].concat()),
         open_task,
         solution,
         solution_link,

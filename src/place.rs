@@ -1,4 +1,4 @@
-//! The plan for an interview goes along: a story or design problem of it says where it stands, and what comes next.
+//! The plan for an interview goes along: a lab or design problem of it says where it stands, and what comes next.
 
 use crate::shell::browser;
 use crate::shell::progress::{self, Progress};
@@ -21,7 +21,7 @@ pub fn follow(is_followed: bool) {
     browser::store(KEY, is_followed.then_some("interview"));
 }
 
-/// A story or a design problem of the plan.
+/// A lab or a design problem of the plan.
 #[derive(Clone, Copy)]
 pub struct Step {
     pub title: &'static str,
@@ -53,9 +53,9 @@ impl Step {
     }
 
     pub fn is_done(self) -> bool {
-        Progress::of(self.lab).has(
-            &self.problem.map_or(progress::STORY.to_owned(), |key| [progress::TASK, key].concat()),
-        )
+        let progress = Progress::of(self.lab);
+        self.problem
+            .map_or(progress.is_complete(), |key| progress.has(&[progress::TASK, key].concat()))
     }
 }
 
@@ -95,7 +95,7 @@ impl Place {
 
     /// The way on from a step that is done.
     pub fn onwards(&self) -> Tag {
-        self.link(Some("button plan-next"))
+        self.link(Some("button next-lab"))
     }
 
     fn link(&self, class: Option<&'static str>) -> Tag {

@@ -415,7 +415,6 @@ impl ComparePage {
         let scene = Scene {
             now: run.playhead().at,
             width: self.widths[side],
-            is_thumb: false,
             is_still: self.is_still,
             callbacks,
         };

@@ -3,9 +3,10 @@
 
 use super::still;
 use super::thumb::{THUMB, ThumbProps};
-use crate::shell::progress::Progress;
+use crate::shell::progress::{self, Progress};
 use crate::shell::route::Route;
 use crate::ui::lab_ref::LabRef;
+use crate::ui::words::short_title;
 use lab_kit::Listing;
 use labs::LABS;
 use labs::roles::{self, FEATURED, Role};
@@ -26,11 +27,12 @@ pub fn navigation() -> Tag {
     };
     let judge = roles::lab(Role::CodeJudge).and_then(shortcut);
     let menu = tag!(ul, id: MENU, popover: "auto")
-        .child(item(("Interview", Route::Interview), "Practise for a system design interview."))
         .child(item(("On call", Route::OnCall(String::new())), "Mitigate real outages."))
         .children(judge.map(|judge| item(judge, "Write a protocol, and have it model-checked.")))
+        .child(tag!(li, class: "for-phones").child(link("Manual", "docs/".to_owned())))
         .child(item(("Teach", Route::Teach), "Embed a lab, and set tasks for a class."));
     tag!(nav, "aria-label": "Site")
+        .child(link("Prepare for an interview", Route::Interview.write()))
         .child(link("Review a design", Route::Board(String::new()).write()))
         .child(link("Manual", "docs/".to_owned()))
         .child(tag!(button, popovertarget: MENU).text("More"))
@@ -51,22 +53,36 @@ pub fn further_labs() -> Tag {
     tag!(li, class: "further").key(CHAPTERS).child(link)
 }
 
-/// How many prototypes count, and the link to the first lab that does not. A newcomer sees neither.
+/// How many labs are done, the quiz, and the way to what was studied last. From the end of a lab that is done, it
+/// leads to the first lab that is not. A newcomer sees none of these.
 pub fn progress() -> Option<Tag> {
-    let all = FEATURED.map(Progress::of);
-    if all.iter().all(|progress| *progress == Progress::default()) {
+    let all = Vec::from_iter(LABS.iter().map(|lab| Progress::of(lab.card.slug)));
+    let latest = progress::latest();
+    if latest.is_none() && !all.iter().any(Progress::is_begun) {
         return None;
     }
-    let count = all.iter().filter(|progress| progress.is_complete()).count();
-    let mut path = FEATURED.into_iter().filter_map(labs::listed).chain(LABS);
-    let next = path.find(|lab| !Progress::of(lab.card.slug).is_complete()).map(|lab| {
-        let href = Route::lab(lab.card.slug).write() + "?tab=play";
-        tag!(a, class: "button", href: href, title: lab.card.title).text("Continue")
+    let mut path = FEATURED.into_iter().chain(LABS.iter().map(|lab| lab.card.slug));
+    let undone = || Some(Route::lab(path.find(|slug| !Progress::of(slug).is_complete())?).write());
+    let is_at_end = |address: &String| match Route::read(address) {
+        Route::Lab { slug, tab, guide, .. } if tab == "practice" && guide.is_empty() => {
+            labs::listed(&slug).is_some_and(|lab| Progress::of(lab.card.slug).is_complete())
+        }
+        _ => false,
+    };
+    let next = latest.filter(|address| !is_at_end(address)).or_else(undone).and_then(|href| {
+        let Route::Lab { slug, .. } = Route::read(&href) else { return None };
+        let title = short_title(labs::listed(&slug)?.card.title);
+        Some(
+            tag!(a, class: "button", href: href)
+                .child(tag!(span).text(["Continue: ", title].concat())),
+        )
     });
+    let (count, of) =
+        (all.iter().filter(|it| it.is_complete()).count(), FEATURED.len() + further_count());
     let count = tag!(label)
-        .text(format!("{count} of {} done", FEATURED.len()))
-        .child(tag!(progress, max: FEATURED.len(), value: count));
-    Some(tag!(div, class: "resume").child(count).maybe(next))
+        .text(format!("{count} of {of} done"))
+        .child(tag!(progress, max: of, value: count));
+    Some(tag!(div, class: "resume").child(count).maybe(crate::quiz::offer()).maybe(next))
 }
 
 /// The label and the page of a lab's shortcut.
@@ -99,12 +115,10 @@ pub fn featured(lab: &'static Listing, card: Tag) -> Tag {
 
 /// The lab at the stop that stands for it, where a thing can be dragged. It takes the place of the card's picture.
 fn hero(lab: &'static Listing) -> Option<Tag> {
-    let caption = lab
-        .card
-        .roles
-        .iter()
-        .find_map(|role| if let Role::Hero(it) = *role { Some(it) } else { None })?;
-    let live = THUMB.here().map(|draw| draw(ThumbProps { lab: LabRef(lab), is_touchable: true }));
+    let (caption, stop) = lab.card.roles.iter().find_map(|role| {
+        if let Role::Hero(caption, stop) = *role { Some((caption, stop)) } else { None }
+    })?;
+    let live = THUMB.here().map(|draw| draw(ThumbProps { lab: LabRef(lab), stop }));
     let picture = tag!(div, class: "thumb").children(still("start")).maybe(live);
     Some(tag!(figure, class: "start").child(picture).child(tag!(figcaption).text(caption)))
 }

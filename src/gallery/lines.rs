@@ -4,15 +4,26 @@ use crate::shell::route::{Route, STORY};
 use labs::finder::{self, Entry};
 
 /// What `build.rs` takes from the lessons. Each has a line with its slug, and one for each paragraph.
-/// An empty line ends it.
+/// Those of the interview begin with [`INTERVIEW`]. An empty line ends it.
 static LINES: &str = include_str!(concat!(env!("OUT_DIR"), "/lines.txt"));
+
+const INTERVIEW: &str = "? ";
+
+/// Where a line stands.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Place {
+    /// A stop of the story, counted from 1.
+    Stop(usize),
+    Lesson,
+    /// An answer on the tab *Practice*.
+    Interview,
+}
 
 /// A line that has the words of a search.
 #[derive(Debug, PartialEq)]
 pub struct Line {
     pub text: &'static str,
-    /// Its stop, counted from 1, unless it is of the lesson.
-    pub stop: Option<usize>,
+    pub place: Place,
 }
 
 impl Line {
@@ -39,7 +50,11 @@ impl Line {
 
     /// The page on which it stands.
     pub fn route(&self, slug: &str) -> Route {
-        let place = self.stop.map_or("tab=lesson".to_owned(), |stop| format!("{STORY}{stop}"));
+        let place = match self.place {
+            Place::Stop(stop) => format!("{STORY}{stop}"),
+            Place::Lesson => "tab=lesson".to_owned(),
+            Place::Interview => "tab=practice".to_owned(),
+        };
         Route::read(&[&Route::lab(slug).write(), "?", &place].concat())
     }
 }
@@ -53,10 +68,12 @@ fn all(slug: &str) -> impl Iterator<Item = Line> + use<> {
         .lines()
         .skip(1);
     let story = (1..).zip(labs::stories::of(slug));
-    let lesson = lines.flat_map(|it| it.split_inclusive(". "));
-    story
-        .map(|(stop, text)| Line { text, stop: Some(stop) })
-        .chain(lesson.map(|text| Line { text: text.trim_ascii(), stop: None }))
+    let lesson = lines.flat_map(|line| {
+        let (text, place) =
+            line.strip_prefix(INTERVIEW).map_or((line, Place::Lesson), |it| (it, Place::Interview));
+        text.split_inclusive(". ").map(move |text| Line { text: text.trim_ascii(), place })
+    });
+    story.map(|(stop, text)| Line { text, place: Place::Stop(stop) }).chain(lesson)
 }
 
 #[cfg(test)]
@@ -67,7 +84,7 @@ mod tests {
     fn the_lines_are_those_of_each_story_and_lesson() {
         for lab in labs::entries() {
             let (story, lesson): (Vec<_>, Vec<_>) =
-                all(lab.card.slug).partition(|it| it.stop.is_some());
+                all(lab.card.slug).partition(|it| matches!(it.place, Place::Stop(_)));
             let own: Vec<_> = lab.guide.story.iter().map(|stop| stop.say).collect();
             assert_eq!(story.iter().map(|it| it.text).collect::<Vec<_>>(), own);
             let summary = lab_kit::article::summary(lab);
@@ -80,10 +97,12 @@ mod tests {
     fn a_search_leads_to_its_stop_or_else_to_the_lesson() {
         let best = |search| {
             let card = labs::LABS[finder::rank(&finder::labs(), search).places[0]].card;
-            Line::find(card.slug, card.title, search).map(|it| (it.stop, it.text))
+            Line::find(card.slug, card.title, search).map(|it| (it.place, it.text))
         };
-        assert!(matches!(best("cache stampede"), Some((Some(6), _))));
-        assert!(matches!(best("rabbitmq"), Some((None, text)) if text.contains("RabbitMQ")));
+        assert!(matches!(best("cache stampede"), Some((Place::Stop(6), _))));
+        assert!(
+            matches!(best("rabbitmq"), Some((Place::Lesson, text)) if text.contains("RabbitMQ"))
+        );
         assert_eq!(best("Bloom filter"), None, "a title leads to the start");
     }
 }

@@ -9,66 +9,71 @@ mod thumb;
 
 use crate::shell::masthead::named;
 use crate::shell::offline::KeepAll;
-use crate::shell::progress::{self, Progress};
+use crate::shell::progress::Progress;
 use crate::shell::route::Route;
 use crate::shell::theme::ThemeSwitch;
-use crate::ui::lab_ref::LabRef;
 use lab_kit::Listing;
 use labs::path::{LEVELS, Level};
-use labs::roles::{FEATURED, Role};
+use labs::roles::FEATURED;
 use search::{Found, Search, SearchMsg};
-use std::rc::Rc;
-use thumb::{THUMB, ThumbProps};
+use thumb::THUMB;
 use widgets::tag;
 use widgets::tag::Tag;
-use yew::html::onpointerenter;
 use yew::prelude::*;
 
-/// The list of all labs. A card has a picture from the start. It plays only under the pointer, so a long list
-/// loads no lab's program.
+/// The list of all labs. A card has a sketch, so the list loads no lab's program.
 pub struct Gallery {
     search: Search,
-    pointed: &'static str,
+}
+
+/// Properties of [`Gallery`].
+#[derive(Properties, PartialEq)]
+pub struct GalleryProps {
+    /// Counts the addresses that were followed.
+    pub visit: u32,
 }
 
 /// What happens to the gallery.
 pub enum GalleryMsg {
     /// The user searches.
     Search(SearchMsg),
-    /// The pointer is on the card of this lab.
-    Point(&'static str),
-    /// Cards can play.
+    /// The lab at the top can be touched.
     Here,
 }
 
 impl Component for Gallery {
     type Message = GalleryMsg;
-    type Properties = ();
+    type Properties = GalleryProps;
 
     fn create(ctx: &Context<Self>) -> Gallery {
-        // Where it does not come, the pictures stand still.
+        crate::quiz::end();
+        // Where it does not come, the picture stands still.
         ctx.link().send_future(async {
             let _ = THUMB.load(|_| ()).await;
             GalleryMsg::Here
         });
-        Gallery { search: Search::new(ctx.link().callback(GalleryMsg::Search)), pointed: "" }
+        Gallery { search: Search::new(ctx.link().callback(GalleryMsg::Search)) }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &GalleryProps) -> bool {
+        self.search = Search::new(ctx.link().callback(GalleryMsg::Search));
+        true
     }
 
     fn update(&mut self, _: &Context<Self>, msg: GalleryMsg) -> bool {
         match msg {
             GalleryMsg::Search(msg) => self.search.update(msg),
-            GalleryMsg::Point(slug) => self.pointed = slug,
             GalleryMsg::Here => {}
         }
         true
     }
 
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let found = self.search.found(&|lab, route| self.pointable(ctx, lab, route));
+    fn view(&self, _: &Context<Self>) -> Html {
+        let found = self.search.found();
         let hero = hero(found.as_ref());
         let list = match found {
             Some(found) => found.results.unwrap_or_else(|| tag!(div)),
-            None => self.labs(ctx),
+            None => labs(),
         };
         let terms = link(&Route::Terms, "All terms, each in one sentence");
         let numbers = link(&Route::Numbers, "Check our numbers");
@@ -88,43 +93,20 @@ impl Component for Gallery {
     }
 }
 
-impl Gallery {
-    /// The card of a lab, which plays under the pointer.
-    fn pointable(&self, ctx: &Context<Self>, lab: &'static Listing, route: &Route) -> Tag {
-        let point = ctx.link().callback(move |_| GalleryMsg::Point(lab.card.slug));
-        card_to(lab, self.pointed == lab.card.slug, route)
-            .on(Rc::new(onpointerenter::Wrapper::new(point)))
+/// The prototypes, and then the other labs of each chapter that has any.
+fn labs() -> Tag {
+    let featured = FEATURED.into_iter().filter_map(labs::listed);
+    let featured = tag!(ul, class: "featured", "aria-label": "Labs to begin with")
+        .children(featured.map(|lab| first_screen::featured(lab, card(lab))))
+        .child(first_screen::further_labs());
+    let mut chapters = tag!(div, class: "chapters", id: first_screen::CHAPTERS);
+    let others = |level: &Level| level.listed().filter(|lab| !FEATURED.contains(&lab.card.slug));
+    for level in LEVELS.iter().filter(|level| others(level).next().is_some()) {
+        let cards = tag!(div, class: "cards").children(others(level).map(card));
+        chapters =
+            chapters.child(tag!(section, class: "chapter").child(heading(level)).child(cards));
     }
-
-    /// The prototypes, and then the other labs of each chapter that has any.
-    fn labs(&self, ctx: &Context<Self>) -> Tag {
-        let card = |lab: &'static Listing| self.pointable(ctx, lab, &entrance(lab));
-        let featured = FEATURED.into_iter().filter_map(labs::listed);
-        let featured = tag!(ul, class: "featured", "aria-label": "Labs to begin with")
-            .children(featured.map(|lab| first_screen::featured(lab, card(lab))))
-            .child(first_screen::further_labs());
-        let mut chapters = tag!(div, class: "chapters", id: first_screen::CHAPTERS);
-        let others =
-            |level: &Level| level.listed().filter(|lab| !FEATURED.contains(&lab.card.slug));
-        for level in LEVELS.iter().filter(|level| others(level).next().is_some()) {
-            let cards = tag!(div, class: "cards").children(others(level).map(card));
-            chapters =
-                chapters.child(tag!(section, class: "chapter").child(heading(level)).child(cards));
-        }
-        tag!(div).child(featured).child(chapters)
-    }
-}
-
-/// Where a lab's card leads: to *Play*. A prototype has a link of its own for that, and an editor needs its story.
-fn entrance(lab: &Listing) -> Route {
-    let is_editor =
-        lab.card.roles.iter().any(|role| matches!(role, Role::DesignBoard | Role::CodeJudge));
-    let story = Route::lab(lab.card.slug);
-    if is_editor || FEATURED.contains(&lab.card.slug) {
-        story
-    } else {
-        Route::read(&(story.write() + "?tab=play"))
-    }
+    tag!(div).child(featured).child(chapters)
 }
 
 /// What this is, how far the learner is, and what a search has found.
@@ -162,13 +144,11 @@ fn link(route: &Route, text: &'static str) -> Tag {
 fn done(lab: &Listing, progress: &Progress) -> Option<String> {
     let solved =
         if labs::replaced::has_replacements(lab.card.slug) { 0 } else { progress.solved() };
-    let how = if progress.has(progress::STORY) { "✓ Story seen" } else { "✓ Fixed and proved" };
-    match (progress.is_complete(), solved) {
-        (false, 0) => None,
-        (true, 0) => Some(how.to_owned()),
-        (false, solved) => Some(format!("{solved} solved")),
-        (true, solved) => Some(format!("{how} · {solved} solved")),
-    }
+    let how = match progress.is_complete() {
+        true => Some("✓ Done".to_owned()),
+        false => progress.is_begun().then(|| "Begun".to_owned()),
+    };
+    how.map(|how| if solved > 0 { format!("{how} · {solved} solved") } else { how })
 }
 
 /// A stored picture, in both themes. That of the other theme is not displayed, and so it is not loaded.
@@ -179,30 +159,16 @@ pub fn still(name: &str) -> [Tag; 2] {
     })
 }
 
-/// One lab: its picture, its name, its question, the minutes of its story.
-pub fn card(lab: &'static Listing, is_live: bool) -> Tag {
-    card_to(lab, is_live, &Route::lab(lab.card.slug))
+/// One lab: its picture, its name, its question, the minutes of its story. It opens that story.
+pub fn card(lab: &'static Listing) -> Tag {
+    card_to(lab, &Route::lab(lab.card.slug))
 }
 
-/// The picture of a card. A prototype has a sketch of its idea, drawn by hand in `static/cards`, whose labels can be
-/// read on the smallest card. Another lab has a still of its stage, which can play.
-fn picture(lab: &'static Listing, is_live: bool) -> Tag {
-    let slug = lab.card.slug;
-    if FEATURED.contains(&slug) {
-        let file = ["cards/", slug, ".svg"].concat();
-        let sketch = tag!(img, class: "sketch", loading: "lazy", alt: "", src: file);
-        return tag!(div, class: "thumb").child(sketch);
-    }
-    let live = THUMB
-        .here()
-        .filter(|_| is_live)
-        .map(|draw| draw(ThumbProps { lab: LabRef(lab), is_touchable: false }));
-    tag!(div, class: "thumb", "aria-hidden": "true", title: lab.card.picture)
-        .children(still(slug))
-        .maybe(live)
-}
-
-fn card_to(lab: &'static Listing, is_live: bool, route: &Route) -> Tag {
+/// The same, which leads to a place in the lab. The sketch has few things, so that its labels can be read on the
+/// smallest card.
+fn card_to(lab: &'static Listing, route: &Route) -> Tag {
+    let file = ["cards/", lab.card.slug, ".svg"].concat();
+    let sketch = tag!(img, class: "sketch", loading: "lazy", alt: "", src: file);
     let progress = Progress::of(lab.card.slug);
     let number = FEATURED.iter().position(|slug| *slug == lab.card.slug).map(|nth| nth + 1);
     let minutes =
@@ -211,7 +177,7 @@ fn card_to(lab: &'static Listing, is_live: bool, route: &Route) -> Tag {
         lab.card.title.split_at(lab.card.title.find(": ").unwrap_or(lab.card.title.len()));
     tag!(a, class: "card", href: route.write())
         .key(lab.card.slug)
-        .child(picture(lab, is_live))
+        .child(tag!(div, class: "thumb").child(sketch))
         .child(
             tag!(b, "data-number": number, "data-complete": progress.is_complete())
                 .text(name)
@@ -219,5 +185,8 @@ fn card_to(lab: &'static Listing, is_live: bool, route: &Route) -> Tag {
         )
         .child(tag!(span).text(lab.card.question).text(" ").maybe(minutes))
         .maybe(first_screen::tagline(lab).map(|line| tag!(span, class: "tagline").text(line)))
-        .maybe(done(lab, &progress).map(|done| tag!(small, class: "tone-ok").text(done)))
+        .maybe(done(lab, &progress).map(|done| {
+            tag!(small, class: if progress.is_complete() { "tone-ok" } else { "tone-soft" })
+                .text(done)
+        }))
 }

@@ -1,9 +1,9 @@
 //! The search of the front page. Ranking, terms and results are a chunk, which comes with the first letter.
 
-use super::first_screen;
-use super::lines::Line;
+use super::lines::{Line, Place};
 use super::manual::{self, Absent, Section};
 use super::programs::{self, Program};
+use super::{card, card_to, first_screen};
 #[cfg(not(feature = "all-labs"))]
 use crate::first_labs::interviews::{self, Listed};
 use crate::shell::browser;
@@ -25,13 +25,15 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
-/// Draws the card of a lab, with the page that it leads to.
-type Card<'a> = &'a dyn Fn(&'static Listing, &Route) -> Tag;
-type Find = fn(&Search, Card<'_>) -> Found;
+type Find = fn(&Search) -> Found;
 
 static FIND: Chunk<Find> = chunk!(page_search: Find = find);
 
 const STYLE: &str = include_str!("../../style/search.css");
+
+/// The key of the words in the address, and that of a search which began in the manual.
+const KEY: &str = "q";
+const MANUAL_KEY: &str = "manual";
 
 /// The terms that are shown. The page of terms has the others.
 const TERMS_MAX: usize = 5;
@@ -44,7 +46,13 @@ struct Page {
     keywords: &'static str,
 }
 
-static PAGES: [Page; 6] = [
+static PAGES: [Page; 7] = [
+    Page {
+        route: Route::Board(String::new()),
+        title: "Review a design",
+        about: "Draw or import a system on the board, watch it run, and find out how it fails.",
+        keywords: "board whiteboard architecture diagram draw import compose simulator my designs",
+    },
     Page {
         route: Route::OnCall(String::new()),
         title: "On call",
@@ -113,12 +121,13 @@ impl Search {
     /// It has the words of the address, if any. `on` must lead to [`Search::update`].
     pub fn new(on: Callback<SearchMsg>) -> Search {
         let fragment = browser::fragment();
-        let words = fragment.split_once('?').and_then(|it| it.1.strip_prefix("manual="));
-        let words = words.and_then(|it| js_sys::decode_uri_component(it).ok());
-        let is_from_manual = words.is_some();
+        let query = fragment.split_once('?').and_then(|it| it.1.split_once('='));
+        let query = query.filter(|(key, _)| [KEY, MANUAL_KEY].contains(key));
+        let words = query.and_then(|(_, words)| js_sys::decode_uri_component(words).ok());
+        let is_from_manual = query.is_some_and(|(key, _)| key == MANUAL_KEY);
         let mut search = Search { words: String::new(), missing: None, is_from_manual, on };
         if let Some(words) = words {
-            search.update(SearchMsg::Typed(words.into()));
+            search.look_for(words.into());
         }
         search
     }
@@ -127,15 +136,24 @@ impl Search {
     pub fn update(&mut self, msg: SearchMsg) {
         match msg {
             SearchMsg::Typed(words) => {
-                self.words = words;
-                if FIND.here().is_none() {
-                    let on = self.on.clone();
-                    spawn_local(async move {
-                        on.emit(SearchMsg::Loaded(FIND.load(|_| ()).await.err()));
-                    });
-                }
+                // *Back* from a result finds the words in the address.
+                let key = if self.is_from_manual { MANUAL_KEY } else { KEY };
+                let query =
+                    ["?", key, "=", &String::from(js_sys::encode_uri_component(&words))].concat();
+                browser::replace_fragment(
+                    &(Route::Gallery.write() + if words.is_empty() { "" } else { &query }),
+                );
+                self.look_for(words);
             }
             SearchMsg::Loaded(missing) => self.missing = missing,
+        }
+    }
+
+    fn look_for(&mut self, words: String) {
+        self.words = words;
+        if FIND.here().is_none() {
+            let on = self.on.clone();
+            spawn_local(async move { on.emit(SearchMsg::Loaded(FIND.load(|_| ()).await.err())) });
         }
     }
 
@@ -148,12 +166,12 @@ impl Search {
     }
 
     /// What is found, unless the field is empty.
-    pub fn found(&self, card: Card<'_>) -> Option<Found> {
+    pub fn found(&self) -> Option<Found> {
         if self.words.trim_ascii().is_empty() {
             return None;
         }
         let status = match (FIND.here(), self.missing) {
-            (Some(find), _) => return Some(find(self, card)),
+            (Some(find), _) => return Some(find(self)),
             (None, None) => "Searching…".to_owned(),
             (None, Some(why)) => {
                 ["The search could not be loaded: ", &why.to_string(), "."].concat()
@@ -192,7 +210,13 @@ impl Hits {
         let from = |first| ranking.places.iter().filter_map(move |place| place.checked_sub(first));
         if ranking.is_corrected {
             // No card has these words, but a story or a lesson may.
-            let labs: Vec<_> = LABS.iter().filter(|lab| line(lab, search).is_some()).collect();
+            let lines =
+                Vec::from_iter(LABS.iter().filter_map(|lab| Some((lab, line(lab, search)?))));
+            let entries =
+                Vec::from_iter(lines.iter().map(|(_, line)| Entry::new("", &[], &[line.text])));
+            let labs = Vec::from_iter(
+                finder::best_first(&entries, search).into_iter().map(|nth| lines[nth].0),
+            );
             if !labs.is_empty() {
                 return Hits { labs, ..Hits::default() };
             }
@@ -247,24 +271,30 @@ fn shortcut(lab: &Listing, search: &str) -> Option<(&'static str, &'static str, 
 }
 
 /// The card of a lab with the line that has matched. It opens at that line.
-fn result(lab: &'static Listing, search: &str, card: Card<'_>) -> Tag {
+fn result(lab: &'static Listing, search: &str) -> Tag {
     if let Some((label, line, route)) = shortcut(lab, search) {
         let label = tag!(b).text([label, ": "].concat());
-        return card(lab, &route).child(tag!(p, class: "matched").child(label).text(line));
+        return card_to(lab, &route).child(tag!(p, class: "matched").child(label).text(line));
     }
-    let Some(line) = line(lab, search) else { return card(lab, &super::entrance(lab)) };
-    let place = line.stop.map_or("Lesson: ".to_owned(), |stop| format!("Stop {stop}: "));
+    let Some(line) = line(lab, search) else { return card(lab) };
+    let place = match line.place {
+        Place::Stop(stop) => format!("Stop {stop}: "),
+        Place::Lesson => "Lesson: ".to_owned(),
+        Place::Interview => "Interview: ".to_owned(),
+    };
     let quote = lesson::prose(
         tag!(p, class: "matched").child(tag!(b).text(place)),
         line.text,
         &Explainer::silent(),
     );
-    card(lab, &line.route(lab.card.slug)).child(quote).on_click(move |_| {
-        lesson::open_at(line.stop.is_none().then_some(lesson::Wanted::Sentence(line.text)))
+    card_to(lab, &line.route(lab.card.slug)).child(quote).on_click(move |_| {
+        lesson::open_at(
+            (!matches!(line.place, Place::Stop(_))).then_some(lesson::Wanted::Sentence(line.text)),
+        )
     })
 }
 
-fn find(state: &Search, card: Card<'_>) -> Found {
+fn find(state: &Search) -> Found {
     styles::adopt(STYLE);
     let search = state.words.as_str();
     let hits = Hits::of(search);
@@ -281,8 +311,8 @@ fn find(state: &Search, card: Card<'_>) -> Found {
             tag!(a, href: Route::MockInterview(problem.key.to_owned()).write()).text(problem.name);
         tag!(li).child(link).child(tag!(p).text(problem.prompt))
     }));
-    let labs = tag!(div, class: "cards beside")
-        .children(hits.labs.iter().map(|lab| result(lab, search, card)));
+    let labs =
+        tag!(div, class: "cards beside").children(hits.labs.iter().map(|lab| result(lab, search)));
     let programs = tag!(ul).children(hits.programs.iter().map(|program| program.row()));
     let entries = finder::labs();
     let term = |term: &&'static Term| terms::row(term, finder::lab_of(term, &entries));

@@ -1,6 +1,7 @@
 //! All that a page can ask of the guide.
 
 use super::task_form;
+use crate::ui::tab_row::Tab;
 
 /// What a user asks of the guide.
 #[derive(Clone, Debug, PartialEq)]
@@ -17,14 +18,10 @@ pub enum Ask {
     Leave,
     /// Ends the task. The run stays.
     EndTask,
-    /// Sets the scene of a line of *Try this*.
-    Try(usize),
     /// Shows the run without the safeguard of this number.
     Unshield(usize),
-    /// Opens a tab, by its key.
-    Tab(&'static str),
-    /// A tab, by its key, shows a result.
-    Found(&'static str),
+    /// Opens a tab. The page does that.
+    Tab(Tab),
     /// Starts a task, by its code.
     Task(String),
     /// Answers the question before a challenge.

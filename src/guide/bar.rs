@@ -1,50 +1,48 @@
 //! What the guide says beside the picture: the caption of the run, a stop of the story, or a task.
 
-use super::attempt::Stand;
-use super::goals::checklist;
 use super::shown::{CurrentTask, Playback};
+use super::story::StoryQuestion;
+use super::task_bar::of_task;
 use super::{Ask, Damage, Mode, Shown};
-use crate::place::{Place, Step};
+use crate::panels::choices::choices;
 use crate::session::Msg;
-use crate::shell::browser;
-use crate::shell::route::Route;
 use crate::tabs::lesson::prose;
 use crate::terms::Explainer;
 use crate::ui::hear::on_click;
 use crate::ui::icons;
 use crate::ui::lab_ref::LabRef;
+use crate::ui::tab_row::Tab;
 use crate::ui::words::sentence;
-use lab_kit::guide::{Look, Ruling};
-use labs::replaced::{has_replacements, replacements};
-use labs::roles::{self, Role};
+use lab_kit::guide::Look;
+use labs::replaced::has_replacements;
 use widgets::diagram::Colour;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
 /// A button: its words, and what it asks where it can be pressed.
-type Button = (&'static str, Option<Msg>);
+pub(super) type Button = (&'static str, Option<Msg>);
 
 /// The parts of the bar. Each keeps its element from one mode to the next, so the focus stays where it is.
 #[derive(Default)]
-struct Parts {
-    title: String,
+pub(super) struct Parts {
+    pub title: String,
     /// The last button leads on.
-    buttons: Vec<Button>,
+    pub buttons: Vec<Button>,
     /// Ways out, of less weight.
-    exits: Vec<Button>,
-    said: Vec<Tag>,
+    pub exits: Vec<Button>,
+    pub said: Vec<Tag>,
     /// What follows it. A screen reader does not announce its changes.
-    unannounced: Vec<Tag>,
+    pub unannounced: Vec<Tag>,
     /// Whether what the run itself says stands below.
-    has_note: bool,
+    pub has_note: bool,
 }
 
-fn ask(name: &'static str, ask: Ask) -> Button {
+pub(super) fn ask(name: &'static str, ask: Ask) -> Button {
     (name, Some(Msg::Guide(ask)))
 }
 
-fn said(lab: LabRef, text: &str) -> Tag {
+pub(super) fn said(lab: LabRef, text: &str) -> Tag {
     coloured(lab, text, &Explainer::of_lab())
 }
 
@@ -77,7 +75,7 @@ fn first_name(
     })
 }
 
-fn small(bold: impl tag::Value, text: &str) -> Tag {
+pub(super) fn small(bold: impl tag::Value, text: &str) -> Tag {
     prose(tag!(p).child(tag!(b).text(bold)), text, &Explainer::of_lab())
 }
 
@@ -87,13 +85,16 @@ pub fn bar(lab: LabRef, shown: &Shown, is_embed: bool, on: &Callback<Msg>) -> Ht
     let (kind, parts) = match (&shown.task, shown.mode) {
         (Some(task), _) => ("task", of_task(lab, task, is_embed)),
         (None, Mode::Free) => ("free", of_run(lab, shown, is_embed, on)),
-        (None, Mode::Story(nth)) if nth == guide.story.len() => ("end", of_end(lab, is_embed, on)),
+        (None, Mode::Story(nth)) if nth == guide.story.len() => ("end", of_end(lab, is_embed)),
+        (None, Mode::Story(nth)) if let StoryQuestion::Open(harm) = shown.question => {
+            ("ask", of_question(lab, nth, harm, on))
+        }
         (None, Mode::Story(nth)) => {
             let mut parts = of_story(lab, nth, shown, &Explainer::of_lab());
             parts.exits.extend(is_embed.then(|| ask("Watch again", Ask::Again)));
             ("story", parts)
         }
-        (None, mode) => ("try", of_try(lab, mode, shown)),
+        (None, Mode::Unguarded(_)) => ("unguarded", of_unguarded(lab, shown)),
     };
     layout(lab, shown, (kind, parts), is_embed, on)
 }
@@ -117,7 +118,7 @@ fn layout(
     let (tone, note) = &shown.note;
     let note = tag!(p, class: ["guide-note ", tone].concat(), hidden: !parts.has_note, title: note.clone())
         .text(note.clone());
-    let has_stops = shown.task.is_none() && (kind == "story" || is_embed);
+    let has_stops = shown.task.is_none() && (kind == "story" || kind == "end" || is_embed);
     let stops = guide.story.iter().filter(|_| has_stops);
     let rooms = stops.map(|stop| tag!(span, "data-stop": stop.say));
     let (caption, ending) =
@@ -147,7 +148,7 @@ fn layout(
         .child(title)
         .child(tag!(div, class: "run-caption", tabindex: "-1", "data-room": caption, "data-ending": ending).child(text).children(rooms))
         .child(tag!(div, class: "story-progress", hidden: !has_playback))
-        .child(buttons("guide-keys", parts.buttons, playback, kind != "free", on))
+        .child(buttons("guide-keys", parts.buttons, playback, kind != "free" && kind != "ask", on))
         .child(buttons("guide-exits", parts.exits, None, false, on))
         .into()
 }
@@ -234,18 +235,15 @@ fn of_run(lab: LabRef, shown: &Shown, is_embed: bool, on: &Callback<Msg>) -> Par
     Parts { exits, said: vec![line], has_note, ..Parts::default() }
 }
 
-/// *Back* and *Next* in a list of so many stops. At the last stop, `last` takes the place of *Next*.
-fn walk(to: fn(usize) -> Ask, nth: usize, count: usize, last: Button) -> Vec<Button> {
-    let next = if nth + 1 < count { ask("Next", to(nth + 1)) } else { last };
-    vec![("Back", nth.checked_sub(1).map(to).map(Msg::Guide)), next]
-}
-
 fn of_story(lab: LabRef, nth: usize, shown: &Shown, terms: &Explainer) -> Parts {
     let count = lab.0.guide.story.len();
     let request = shown.gesture.map(|it| tag!(b, class: "request").text([" ", it.ask].concat()));
     Parts {
         title: format!("{} of {count}", nth + 1),
-        buttons: walk(Ask::Stop, nth, count, ask("Finish", Ask::Stop(count))),
+        buttons: vec![
+            ("Back", nth.checked_sub(1).map(|before| Msg::Guide(Ask::Stop(before)))),
+            ask(if nth + 1 < count { "Next" } else { "Finish" }, Ask::Stop(nth + 1)),
+        ],
         exits: vec![ask("Play on from here", Ask::Leave)],
         said: vec![coloured(lab, shown.say, terms).maybe(request)],
         has_note: true,
@@ -253,234 +251,56 @@ fn of_story(lab: LabRef, nth: usize, shown: &Shown, terms: &Explainer) -> Parts 
     }
 }
 
-/// The title of a line of *Try this* or of a challenge.
-fn heading(title: impl tag::Value) -> Tag {
-    tag!(h3, class: "guide-title").text(title)
-}
-
-fn of_try(lab: LabRef, mode: Mode, shown: &Shown) -> Parts {
-    let mut text = Vec::new();
-    let (title, mut buttons) = match mode {
-        Mode::Try(nth) => {
-            text.extend(lab.0.practice.tries.get(nth).copied().map(heading));
-            let count = lab.0.guide.tries.len();
-            let last = ask("Finish", Ask::Tab("practice"));
-            let tick = if shown.progress.has(&super::practice::tried(nth)) { " ✓" } else { "" };
-            (format!("Try this · {} of {count}{tick}", nth + 1), walk(Ask::Try, nth, count, last))
-        }
-        _ => ("Without the protection".to_owned(), Vec::new()),
-    };
-    buttons.insert(0, ask("Leave", Ask::Leave));
-    text.push(said(lab, shown.say));
-    Parts { title, buttons, said: text, has_note: true, ..Parts::default() }
-}
-
-/// The end of the story, and the ways on: prove it, try a challenge, read the interview card.
-fn of_end(lab: LabRef, is_embed: bool, on: &Callback<Msg>) -> Parts {
-    let guide = &lab.0.guide;
-    let terms = Explainer::of_lab();
-    let remember = guide.remember.iter().map(|text| prose(tag!(li), text, &terms));
-    let planned = Place::of(lab.card.slug, None).filter(|_| !is_embed);
-    let questions = &lab.0.questions;
-    let proof = questions.check.get(questions.proof()).filter(|_| !is_embed);
-    let judges_code = roles::has(lab.card.slug, Role::CodeJudge);
-    let attempt = if judges_code { "Write a script" } else { "Try a challenge" };
-    let challenge = match has_replacements(lab.card.slug) {
-        true => (!is_embed).then(|| ask("Choose a design problem", Ask::Tab("practice"))),
-        false => lab
-            .listed_challenges(0)
-            .next()
-            .map(|first| ask(attempt, Ask::Task(first.key.to_owned()))),
-    };
-    let ways = [
-        proof.map(|_| ask("Prove it", Ask::Tab("check"))),
-        challenge,
-        (!is_embed).then(|| ask("Read the interview card", Ask::Tab("lesson=interview"))),
-    ];
-    let ways = buttons("ways-on", ways.into_iter().flatten().collect(), None, false, on);
-    let mut text = vec![said(lab, guide.ending)];
-    text.extend(proof.map(|question| small("One run proves nothing. ", question.text)));
-    text.push(ways);
-    text.extend(next_lab(lab, is_embed).filter(|_| planned.is_none()));
-    text.extend([tag!(h3).text("Remember"), tag!(ol).children(remember)]);
-    text.splice(1..1, planned.map(|it| it.onwards()));
-    let exits =
-        vec![ask("Back", Ask::Stop(guide.story.len() - 1)), ask("Play on from here", Ask::Leave)];
-    Parts { title: "The end".to_owned(), exits, said: text, ..Parts::default() }
-}
-
-/// The lab after this one on the path.
-fn next_lab(lab: LabRef, is_embed: bool) -> Option<Tag> {
-    let next = roles::after(lab.card.slug)?.card;
-    let link = tag!(a, class: "button path-next", href: Route::lab(next.slug).write(),
-        target: is_embed.then_some("_blank"), title: next.question);
-    Some(
-        link.text(["Next: ", next.title].concat())
-            .child(tag!(span, "aria-hidden": "true").text("→")),
-    )
-}
-
-fn of_task(lab: LabRef, task: &CurrentTask, is_embed: bool) -> Parts {
-    let leave = |name| (!is_embed).then(|| ask(name, Ask::EndTask)).into_iter().collect::<Vec<_>>();
-    let word = |is_yes| if is_yes { "yes" } else { "no" };
-    let (title, said, answers) = match &task.stand {
-        Stand::Guessing(question) => (
-            "Guess first",
-            vec![said(lab, question)],
-            vec![ask("Yes", Ask::Guess(true)), ask("No", Ask::Guess(false))],
-        ),
-        Stand::Guessed(question, mine, truth, how) => {
-            let answers = format!("You guessed {}. The run says {}. ", word(*mine), word(*truth));
-            (
-                if mine == truth { "✓ Right" } else { "✕ Wrong" },
-                vec![said(lab, question), small(answers, &sentence(how))],
-                vec![("Start the challenge", Some(Msg::Reset))],
-            )
-        }
-        _ => return of_attempt(lab, task, leave("Leave"), is_embed),
-    };
-    // Beside “Yes” and “No”, a verb would read as a third answer.
-    let buttons = [leave("Cancel"), answers].concat();
-    Parts { title: title.to_owned(), buttons, said, ..Parts::default() }
-}
-
-/// A task after its guess: what is to be done, how the attempt stands, and the goals.
-fn of_attempt(lab: LabRef, task: &CurrentTask, mut buttons: Vec<Button>, is_embed: bool) -> Parts {
-    let challenges = lab.0.guide.challenges;
-    let challenge = task.nth.and_then(|nth| challenges.get(nth));
-    let mut text = Vec::from_iter(challenge.map(|challenge| heading(challenge.title)));
-    text.extend(preface(task));
-    text.push(said(lab, &task.ask));
-    text.push(verdict_kind(task));
-    let mut unannounced = vec![checklist(task)];
-    let replacement = task.nth.filter(|_| !is_embed).and_then(|nth| replacement(lab, nth));
-    let reset = ("Reset", Some(Msg::Reset));
-    let ruling = if let Stand::Judged(ruling) = &task.stand { Some(ruling) } else { None };
-    let is_solved = ruling.is_some_and(|it| it.outcome.is_solved());
-    let copy = (!is_embed).then(|| ask("Copy your solution", Ask::CopyLink));
-    let mut exits = Vec::from_iter(copy);
-    if is_solved {
-        unannounced.extend(task.nth.map(|nth| small("Why: ", challenges[nth].why)));
-        unannounced.push(solution_link(is_embed));
-        buttons.push(reset);
-        match task.nth.filter(|_| !is_embed).map(|nth| lab.listed_challenges(nth + 1).next()) {
-            Some(_) if replacement.is_some() => {}
-            Some(Some(next)) => buttons.push(ask("Next", Ask::Task(next.key.to_owned()))),
-            Some(None) => unannounced.extend(next_lab(lab, is_embed)),
-            None => buttons.append(&mut exits),
-        }
-    } else {
-        unannounced.extend(ruling.and_then(|it| it.missed.clone()).map(|link| {
-            // In another tab, so that the attempt stays.
-            let href = Route::run(lab.card.slug, link).write();
-            tag!(p).child(tag!(a, href: href, target: "_blank").text("Open the run that missed"))
-        }));
-        buttons.extend(task.nth.map(|_| ask("Hint", Ask::Hint)));
-        buttons.extend([reset, ask("Judge", Ask::Judge)]);
-    }
-    unannounced.extend(replacement);
-    // The right moment for a move is found by what has just happened.
-    let has_note = (task.has_user_actions || task.has_events)
-        && matches!(task.stand, Stand::Moving | Stand::Told(_));
-    let title = format!("Moves {}/{}", task.moves.0, task.moves.1);
-    Parts { title, buttons, exits, said: text, unannounced, has_note }
-}
-
-/// The link from a challenge to the design problem that is listed in its place.
-fn replacement(lab: LabRef, nth: usize) -> Option<Tag> {
-    let problem = replacements(lab.card.slug)?.get(nth)?;
-    let link = tag!(a, href: Step::of(problem).address()).text(problem.title);
-    Some(tag!(p).text("Draw a similar system on the whiteboard: ").child(link))
-}
-
-/// The title and the words that a teacher has given to a task.
-fn preface(CurrentTask { preface: [title, words], .. }: &CurrentTask) -> impl Iterator<Item = Tag> {
-    let words = (!words.is_empty()).then(|| tag!(p, class: "task-words").text(words.clone()));
-    (!title.is_empty()).then(|| heading(title.clone())).into_iter().chain(words)
-}
-
-fn solution_link(is_embed: bool) -> Tag {
-    let link = if is_embed { "“Open in Faultline”" } else { "The address of this page" };
-    small("", &[link, " is the link to your solution."].concat())
-}
-
-fn copy_solution(button: Tag, on: &Callback<Msg>) -> Tag {
-    button.clicked(on_click(on, Msg::Guide(Ask::CopyLink))).text("Copy your solution")
-}
-
-/// The way back to the list of tasks, the solution's link and the words of a teacher, above a lab's own column.
-pub fn way_out(task: &CurrentTask, on: &Callback<Msg>) -> Html {
-    let leave = on_click(on, Msg::Guide(Ask::EndTask));
-    let leave = match crate::on_call::origin(task.digest) {
-        Some(outage) => tag!(a, class: "way-out", href: outage).text("← Back to the outage"),
-        None => tag!(div, class: "way-out row")
-            .child(tag!(button, class: "plain").clicked(leave).text("← All challenges"))
-            .child(copy_solution(tag!(button, class: "plain"), on)),
-    };
-    [leave].into_iter().chain(preface(task)).map(Html::from).collect()
-}
-
-/// The ways on from a solved task, for a lab's own column.
-pub fn onwards(lab: LabRef, task: &CurrentTask, is_embed: bool, on: &Callback<Msg>) -> Html {
-    let next = task.nth.filter(|_| !is_embed).and_then(|nth| {
-        if let Some(planned) = Place::of(lab.card.slug, Some(lab.0.guide.challenges[nth].key)) {
-            return Some(planned.onwards());
-        }
-        let Some(next) = lab.0.guide.challenges.get(nth + 1) else {
-            return next_lab(lab, is_embed);
-        };
-        let start = on_click(on, Msg::Guide(Ask::Task(next.key.to_owned())));
-        Some(tag!(button).clicked(start).text("Next challenge"))
+/// The choices of *Fix it*, before the story tells the answer.
+fn of_question(lab: LabRef, nth: usize, harm: &'static str, on: &Callback<Msg>) -> Parts {
+    let asked = lab.fix().map(|spec| {
+        [
+            tag!(p, class: "said").child(tag!(b).text(spec.form.question())),
+            choices(spec, None, &|_| None, on),
+        ]
     });
-    if let Some(outage) = crate::on_call::origin(task.digest).filter(|_| !is_embed) {
-        let back = tag!(button, class: "go").on_click(move |_| browser::go_to(&outage));
-        return tag!(div, class: "board-ways")
-            .child(back.text("Back to the outage"))
-            .child(copy_solution(tag!(button), on))
-            .into();
+    Parts {
+        title: "Guess first".to_owned(),
+        buttons: vec![ask("Back", Ask::Stop(nth)), ask("Skip", Ask::Stop(nth + 1))],
+        said: [said(lab, harm)].into_iter().chain(asked.into_iter().flatten()).collect(),
+        ..Parts::default()
     }
-    [solution_link(is_embed)].into_iter().chain(next).map(Html::from).collect()
 }
 
-/// The line above the goals: what to do next, or the verdict.
-fn verdict_kind(task: &CurrentTask) -> Tag {
-    let how = match (task.has_user_actions, task.has_events, task.params.is_empty()) {
-        _ if task.is_choice => "Then press “Judge”.",
-        (false, false, _) => "Use the parameters, and keep the system working. Then press “Judge”.",
-        (_, _, false) => {
-            "Set the parameters first. Step to the right moment and act. Then press “Judge”."
-        }
-        (false, true, _) => {
-            "Step on, and press a message or timer in the picture. Then press “Judge”."
-        }
-        (true, ..) => "Step to the right moment and make your move. Then press “Judge”.",
-    };
-    let (tone, bold, rest) = match &task.stand {
-        Stand::Told(what) => (None, *what, String::new()),
-        Stand::Judging if task.is_choice => (None, "Judging… ", String::new()),
-        Stand::Judging => {
-            (None, "Judging… ", "The same setting is played under other seeds.".into())
-        }
-        Stand::Judged(ruling) if ruling.outcome.is_solved() => {
-            let scope =
-                if ruling.seeds > 1 || task.is_choice { ruling.scope() } else { String::new() };
-            (Some("tone-ok"), "✓ Solved. ", scope)
-        }
-        Stand::Judged(ruling) => (Some("tone-lost"), "✕ Not yet. ", objection(ruling)),
-        _ => (None, "", how.to_owned()),
-    };
-    let line = tag!(p, class: "standing").child(tag!(b, class: tone).text(bold));
-    prose(line, &rest, &Explainer::of_lab())
+fn of_unguarded(lab: LabRef, shown: &Shown) -> Parts {
+    Parts {
+        title: "Without the protection".to_owned(),
+        buttons: vec![ask("Leave", Ask::Leave)],
+        said: vec![said(lab, shown.say)],
+        has_note: true,
+        ..Parts::default()
+    }
 }
 
-/// The rule that a solution does not keep, or else the number of goals that it misses.
-fn objection(Ruling { outcome, .. }: &Ruling) -> String {
-    let missed = outcome.goals.iter().filter(|(is_met, _)| !is_met).count();
-    match (&outcome.violated_rule, missed, outcome.goals.len()) {
-        (Some(violated_rule), ..) => sentence(violated_rule),
-        (None, _, 1) => "The goal is missed.".to_owned(),
-        (None, 1, all) => format!("1 of {all} goals is missed."),
-        (None, _, all) => format!("{missed} of {all} goals are missed."),
+/// The end of the story, and the way on: to *Play*, or in a frame to a challenge.
+fn of_end(lab: LabRef, is_embed: bool) -> Parts {
+    let guide = &lab.0.guide;
+    let onward = match lab.listed_challenges(0).next().filter(|_| !has_replacements(lab.card.slug))
+    {
+        _ if !is_embed => Some(ask("Next: Play →", Ask::Tab(Tab::Play))),
+        first => first.map(|first| ask("Try a challenge", Ask::Task(first.key.to_owned()))),
+    };
+    let invitation = match lab.steps() {
+        Some(_) => "Now use the system yourself. Break it, choose a fix, and test that fix.",
+        None => "Now build one yourself.",
+    };
+    Parts {
+        title: "The end".to_owned(),
+        buttons: [ask("Back", Ask::Stop(guide.story.len() - 1))]
+            .into_iter()
+            .chain(onward)
+            .collect(),
+        exits: Vec::from_iter(is_embed.then(|| ask("Play on from here", Ask::Leave))),
+        said: [said(lab, guide.ending)]
+            .into_iter()
+            .chain((!is_embed).then(|| tag!(p, class: "invitation").text(invitation)))
+            .collect(),
+        ..Parts::default()
     }
 }
 

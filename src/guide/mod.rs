@@ -1,4 +1,4 @@
-//! The guide beside a session: it leads through the story, sets the scenes of *Try this*, judges tasks, and
+//! The guide beside a session: it leads through the story, judges tasks, and
 //! says what came of *Break it*. All that it knows of a lab is in [`lab_kit::guide`].
 //!
 //! It computes the run to a stop, and then replays it. It comes in the chunk of the lab's page, because a lab's first
@@ -12,24 +12,28 @@ mod overlay;
 pub mod pointer;
 mod practice;
 mod shown;
+mod story;
+mod task_bar;
 mod task_form;
 pub mod touch;
 mod waiting;
 
 pub use ask::Ask;
-pub use bar::{bar, onwards, story_bar, way_out};
+pub use bar::{bar, story_bar};
 pub use overlay::Overlay;
 pub use practice::practice;
 pub use shown::{CurrentTask, Shown};
+pub use task_bar::{onwards, way_out};
 
-use crate::player::keyboard::Intent;
+use crate::quiz;
 use crate::session::{BY_EVENTS, Msg, Session};
 use crate::shell::progress::{self, Progress};
 use crate::shell::route::{Route, STORY, TASK};
 use attempt::{Attempt, Stand};
 use kernel::{Machine, Time, Verdict, Watch};
 use lab_kit::Entry;
-use lab_kit::guide::{Assignment, Directions, Look, Stop, Touch};
+use lab_kit::guide::{Assignment, Directions, Stop};
+use story::StoryQuestion;
 
 /// The style of all that the guide shows.
 pub const STYLE: &str = include_str!("../../style/guide.css");
@@ -45,8 +49,6 @@ pub enum Mode {
     Free,
     /// A stop of the story, or after the last one its end.
     Story(usize),
-    /// A line of *Try this*.
-    Try(usize),
     /// A run without a protection.
     Unguarded(usize),
 }
@@ -72,6 +74,8 @@ pub struct Guide {
     reached: usize,
     /// Whether the story goes from stop to stop by itself.
     plays_on: bool,
+    /// How the story's question stands.
+    question: StoryQuestion,
     /// Whether the run still is that of a stop.
     was_led: bool,
     damage: Option<Damage>,
@@ -82,12 +86,13 @@ pub struct Guide {
     proposed: Option<usize>,
     /// The task that was made last, until its form or its run changes.
     set: Option<Result<Assignment, String>>,
-    progress: Progress,
+    /// What the learner has done in this lab.
+    pub progress: Progress,
 }
 
 impl Guide {
-    /// A guide that shows nothing yet.
-    pub fn new(entry: &'static Entry) -> Guide {
+    /// A guide that shows nothing yet. A frame has no *Fix it* to give away, so its story asks nothing.
+    pub fn new(entry: &'static Entry, is_embed: bool) -> Guide {
         let progress = Progress::of(entry.card.slug);
         Guide {
             entry,
@@ -96,6 +101,7 @@ impl Guide {
             directions: Directions::even_from(0),
             reached: 0,
             plays_on: false,
+            question: if is_embed { StoryQuestion::Over(None) } else { StoryQuestion::Ahead },
             was_led: false,
             damage: None,
             attempt: None,
@@ -118,73 +124,6 @@ impl Guide {
                 (self.attempt, self.waiting) = (Attempt::open(code, link, session), None)
             }
             _ => session.follow(link),
-        }
-    }
-
-    /// Goes to a stop of the story, by its number in an address.
-    pub fn open_stop(&mut self, stop: &str, session: &mut Session) {
-        let stops = self.entry.guide.story.len();
-        let nth = stop.parse().ok().filter(|nth| (1..=stops).contains(nth));
-        self.leave();
-        self.show(Mode::Story(nth.unwrap_or(1) - 1), session);
-        if nth.is_none() && stops > 0 {
-            session.complain(format!("this story has the stops 1 to {stops}. It starts at stop 1"));
-        }
-    }
-
-    /// Goes to a stop of the story; after the last one comes the end. Before a gesture, going on makes that gesture.
-    pub fn go_to(&mut self, nth: usize, session: &mut Session) {
-        if nth == self.reached + 1 && self.coming_touch(session).is_some() {
-            return self.touch(session);
-        }
-        self.leave();
-        self.show(Mode::Story(nth.min(self.entry.guide.story.len())), session);
-        if let Some(touch) =
-            self.directions.touch.filter(|_| self.is_in_story() && !session.is_walking())
-        {
-            session.wait_for(touch);
-        }
-    }
-
-    /// The gesture of the stop, until it is made.
-    fn coming_touch(&self, session: &Session) -> Option<Touch> {
-        self.directions
-            .touch
-            .filter(|it| self.is_in_story() && session.run().playhead().step < it.result)
-    }
-
-    /// Makes that gesture.
-    pub fn touch(&mut self, session: &mut Session) {
-        if let Some(touch) = self.coming_touch(session) {
-            session.touch(touch, self.last);
-        }
-    }
-
-    /// The topic of that gesture, where the picture follows the hand by itself.
-    pub fn gesture_topic(&self, session: &Session) -> Option<&'static str> {
-        if let Look::Topic(topic) = self.coming_touch(session)?.gesture.on {
-            Some(topic)
-        } else {
-            None
-        }
-    }
-
-    /// Pauses the way to a stop, or goes on to that stop and no further.
-    pub fn toggle(&mut self, session: &mut Session) {
-        self.plays_on = false;
-        if session.is_walking() {
-            session.toggle();
-        }
-    }
-
-    /// Shows the way to the stop again, without the time to read. A user with reduced motion has asked for it.
-    pub fn again(&mut self, session: &mut Session) {
-        self.plays_on = false;
-        if self.is_in_story() {
-            session.apply(Msg::SeekStep(self.last));
-            let mut directions = self.directions.clone();
-            directions.reading_ms = 0.0;
-            session.replay(&directions);
         }
     }
 
@@ -227,11 +166,6 @@ impl Guide {
         self.attempt.as_ref()?.text_at_start.as_deref()
     }
 
-    /// The way back to the story, at the stop that was shown last.
-    pub fn resumed_story(&self) -> Ask {
-        Ask::Stop(self.reached)
-    }
-
     /// The topic of the task or the stop that is shown, if it has one.
     pub fn topic(&self) -> Option<&'static str> {
         match &self.attempt {
@@ -261,39 +195,20 @@ impl Guide {
         session.pause();
     }
 
-    /// What a key asks during a story, where that differs.
-    pub fn key(&self, intent: Intent) -> Option<Msg> {
-        let Mode::Story(nth) = self.mode else { return None };
-        Some(match intent {
-            Intent::Step => Msg::Guide(Ask::Stop(nth + 1)),
-            Intent::Back => Msg::Guide(Ask::Stop(nth.saturating_sub(1))),
-            Intent::Toggle => Msg::Toggle,
-            _ => return None,
-        })
-    }
-
     /// Whether the user would want *Back* to return here after this.
     pub fn is_left_by(&self, msg: &Msg, session: &Session) -> bool {
         match msg {
             Msg::Follow(_) | Msg::Watch(_) => true,
             _ if self.mode != Mode::Free || self.was_led => false,
-            Msg::Guide(Ask::Stop(_) | Ask::Try(_) | Ask::Unshield(_) | Ask::Task(_)) => {
+            Msg::Guide(Ask::Stop(_) | Ask::Unshield(_) | Ask::Task(_)) => {
                 session.is_left_by(&Msg::Reset)
             }
             _ => session.is_left_by(msg),
         }
     }
 
-    /// The line of *Try this* that has led to a tab, by the tab's key.
-    pub fn tried_in(&self, tab: &str) -> Option<&'static str> {
-        self.stops()
-            .last()
-            .filter(|stop| stop.tab().is_some_and(|it| it.starts_with(tab)))
-            .map(|stop| stop.say)
-    }
-
-    /// Does what a user asks, or lets the session do it. The answer is a tab to open.
-    pub fn apply(&mut self, msg: Msg, session: &mut Session) -> Option<&'static str> {
+    /// Does what a user asks, or lets the session do it.
+    pub fn apply(&mut self, msg: Msg, session: &mut Session) {
         let is_there = session.run().playhead().step >= self.last;
         match (msg, self.mode, &mut self.attempt) {
             (Msg::Guide(ask), ..) => return self.answer(ask, session),
@@ -301,13 +216,17 @@ impl Guide {
                 msg @ (Msg::Speed(_) | Msg::Slower | Msg::Faster | Msg::Hush(_) | Msg::Archived(_)),
                 ..,
             ) => session.apply(msg),
+            (Msg::Choose(choice), Mode::Story(nth), _) => {
+                self.question = StoryQuestion::Over(Some(choice));
+                self.go_to(nth + 1, session);
+            }
             (Msg::Toggle | Msg::Again, Mode::Story(nth), _) if !session.is_playing() => {
                 self.plays_on = true;
                 let next = if self.is_in_story() { nth + usize::from(is_there) } else { 0 };
                 if next == nth && session.is_walking() {
                     session.stay(self.directions.reading_ms);
                 } else {
-                    self.show(Mode::Story(next), session);
+                    self.play_to(next, session);
                 }
             }
             (msg @ (Msg::Preset(_) | Msg::Follow(_) | Msg::Watch(_)), ..)
@@ -320,7 +239,6 @@ impl Guide {
             (msg, ..) => self.play(msg, session),
         }
         self.follow(session);
-        None
     }
 
     /// Looks at the session after it has moved.
@@ -329,13 +247,7 @@ impl Guide {
         match self.mode {
             Mode::Story(_) if step > self.last => self.leave(),
             Mode::Story(nth) if self.plays_on && !session.is_playing() => {
-                self.show(Mode::Story(nth + 1), session)
-            }
-            Mode::Try(_)
-                if step >= self.last
-                    && self.tried_in("check").or(self.tried_in("many")).is_none() =>
-            {
-                self.tick()
+                self.play_to(nth + 1, session)
             }
             _ => {}
         }
@@ -366,7 +278,7 @@ impl Guide {
     }
 
     fn note_challenge(&mut self, key: &str) {
-        self.progress.note(self.entry.card.slug, &[progress::TASK, key].concat());
+        self.progress.note(&[progress::TASK, key].concat());
     }
 
     /// Lets the session do something. A user who changes the run leaves the story.
@@ -392,7 +304,7 @@ impl Guide {
         }
     }
 
-    fn answer(&mut self, ask: Ask, session: &mut Session) -> Option<&'static str> {
+    fn answer(&mut self, ask: Ask, session: &mut Session) {
         match (ask, &mut self.attempt) {
             (Ask::Stop(nth), _) => self.go_to(nth, session),
             (Ask::Touch, _) => self.touch(session),
@@ -406,25 +318,14 @@ impl Guide {
                 self.end_task();
                 session.resume();
             }
-            (Ask::Try(nth), _) => {
-                self.leave();
-                self.show(Mode::Try(nth), session);
-                self.follow(session);
-                return self.stops().last()?.tab();
-            }
             (Ask::Unshield(nth), _) => {
                 self.leave();
                 self.show(Mode::Unguarded(nth), session);
             }
-            (Ask::Tab(tab), _) => return Some(tab),
-            (Ask::Found(tab), _) => {
-                if self.tried_in(tab).is_some() {
-                    self.tick();
-                }
-            }
             (Ask::Task(code), _) => self.open(&[TASK, &code].concat(), "", session),
 
             (Ask::Solved(key), _) => self.note_challenge(key),
+            (Ask::Tab(_) | Ask::CopyLink, _) => {}
             (Ask::OpenForm, _) => {
                 self.proposed = task_form::first_violated(self.entry, session.run().recipe())
             }
@@ -432,11 +333,17 @@ impl Guide {
             (Ask::Set(form), _) => self.set = Some(form.task(self.entry, session.run().recipe())),
             (ask, Some(attempt)) => {
                 attempt.answer(&ask, session);
+                if let (Ask::Guess(_), Stand::Guessed(_, mine, truth, _)) = (ask, &attempt.stand) {
+                    quiz::note(
+                        self.entry.card.slug,
+                        &[TASK, &attempt.task.code].concat(),
+                        mine == truth,
+                    );
+                }
                 self.note_solved();
             }
             (_, None) => {}
         }
-        None
     }
 
     /// The stops up to the one that is shown.
@@ -445,7 +352,6 @@ impl Guide {
         match self.mode {
             Mode::Free => &[],
             Mode::Story(nth) => &guide.story[..guide.story.len().min(nth + 1)],
-            Mode::Try(nth) => &guide.tries[nth..=nth],
             Mode::Unguarded(nth) => std::slice::from_ref(&guide.safeguards[nth].without),
         }
     }
@@ -473,21 +379,18 @@ impl Guide {
         session.apply(Msg::Speed(BY_EVENTS));
         if is_end {
             self.plays_on = false;
-            self.progress.note(self.entry.card.slug, progress::STORY);
+            self.progress.note(progress::WATCHED);
         } else if self.plays_on {
             session.stay(self.directions.reading_ms);
-        }
-    }
-
-    fn tick(&mut self) {
-        if let Mode::Try(nth) = self.mode {
-            self.progress.note(self.entry.card.slug, &practice::tried(nth));
         }
     }
 
     /// Ends the story, and lets the task wait. The run stays.
     pub fn leave(&mut self) {
         (self.mode, self.plays_on, self.damage, self.set) = (Mode::Free, false, None, None);
+        if matches!(self.question, StoryQuestion::Open(_)) {
+            self.question = StoryQuestion::Ahead;
+        }
         self.waiting = self.attempt.take().or(self.waiting.take());
     }
 }

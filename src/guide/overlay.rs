@@ -33,7 +33,7 @@ impl Overlay {
             self.listeners = gesture.map(|it| touch::listen(it, touched)).unwrap_or_default();
             // A page has no focus at first, and loses it when the button goes that was pressed.
             if matches!(shown.mode, Mode::Story(_)) && browser::find(":focus").is_none() {
-                browser::focus(".lab .run-caption");
+                browser::focus_in_place(".lab .run-caption");
             }
         }
         (self.mode, self.is_waiting) = (shown.mode, gesture.is_some());

@@ -1,4 +1,4 @@
-//! The tab *Practice*: things to try, challenges, and the way to a task of one's own.
+//! The tab *Practice*: challenges, the code exercise, the interview's questions, and the way to a task of one's own.
 
 use super::{Ask, Shown};
 use crate::place::Step;
@@ -10,45 +10,54 @@ use crate::terms::Explainer;
 use crate::ui::hear::on_click;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::tab_row::Tab;
-use lab_kit::measure::numbers::counted;
+use lab_kit::guide::Challenge;
+use lab_kit::view::lesson::interview;
+use labs::exercises::{self, Exercise};
 use labs::interview::Problem;
 use labs::replaced::replacements;
+use labs::roles::{self, Role};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
-/// A line of *Try this*, as the progress names it.
-pub(super) fn tried(nth: usize) -> String {
-    format!("try-{}", nth + 1)
-}
-
 /// The tab.
 pub fn practice(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>) -> Html {
-    let guide = &lab.0.guide;
-    let (kind, list) = match replacements(lab.card.slug) {
-        Some(problems) => ("design problem", design_problems(problems)),
-        None => ("challenge", challenges(lab, &shown.progress, on)),
+    let list = match replacements(lab.card.slug) {
+        Some(problems) => design_problems(problems),
+        None => challenges(lab, &shown.progress, on),
     };
-    let lead = format!(
-        "Solve {}, or watch {}.",
-        counted(
-            replacements(lab.card.slug).map_or(lab.listed_challenges(0).count(), <[_]>::len) as u64,
-            kind
-        ),
-        counted(guide.tries.len() as u64, "short experiment")
-    );
+    let answer = |text| prose(tag!(p), text, &Explainer::silent());
+    let interview = tag!(div, class: "interview-questions").children(interview(lab.0, &answer));
     tag!(div, class: "practice")
-        .child(tag!(p, class: "practice-lead").text(lead))
-        .child(super::task_form::sheet(lab, shown, laws, on))
+        .child(standing(lab, &shown.progress, on))
         .child(list)
-        .child(try_this(lab, &shown.progress, on))
+        .maybe(exercise(lab))
+        .child(section("In an interview").child(interview))
+        .child(super::task_form::sheet(lab, shown, laws, on))
         .into()
+}
+
+/// Whether the lab is done, or else what it lacks.
+fn standing(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Tag {
+    let lead = tag!(p, class: "practice-lead");
+    if progress.is_complete() {
+        lead.child(tag!(b, class: "tone-ok").text("✓ This lab is done."))
+            .text(" Practise more, or go on.")
+    } else if lab.steps().is_none() {
+        lead.text("Solve one challenge, and this lab is done.")
+    } else {
+        let play =
+            tag!(button, class: "place").clicked(on_click(on, Msg::Guide(Ask::Tab(Tab::Play))));
+        lead.text("This lab is done when you have ")
+            .child(play.text("found a fix in Play"))
+            .text(".")
+    }
 }
 
 fn challenges(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Tag {
     let lines = lab.listed_challenges(0).enumerate().map(|(nth, it)| {
         let is_done = progress.has(&[progress::TASK, it.key].concat());
-        let start = button(("Challenge", nth), (it.title, it.ask), is_done);
+        let start = button(nth, it, is_done);
         // Terms are explained once the text stands on the stage.
         let ask = prose(tag!(p), it.ask, &Explainer::silent());
         tag!(li)
@@ -58,16 +67,32 @@ fn challenges(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Tag {
     section("Challenges").child(tag!(ul, class: "to-do").children(lines))
 }
 
+/// The link to the lab's exercise in the lab that judges code.
+fn exercise(lab: LabRef) -> Option<Tag> {
+    let (slug, judge) = (lab.card.slug, roles::lab(Role::CodeJudge)?.card.slug);
+    let Exercise { key, about, .. } = exercises::of(slug)?;
+    let step = Step { title: "Write it in JavaScript", lab: judge, problem: Some(key) };
+    let line = line(step.address(), step.title, about)
+        .maybe(step.is_done().then(solved))
+        .on_click(move |_| Progress::of(slug).note(progress::EXERCISE));
+    Some(section("Write it yourself (optional)").child(tag!(ul, class: "to-do").child(line)))
+}
+
+/// A line that leads to another page.
+fn line(href: String, title: &'static str, about: &'static str) -> Tag {
+    let link = tag!(a, href: href).child(tag!(b).text(title));
+    tag!(li).child(tag!(div).child(link).child(tag!(p).text(about)))
+}
+
+fn solved() -> Tag {
+    tag!(span, class: "tone-ok").text("✓ Solved")
+}
+
 /// Links to problems of the whiteboard, and to the mock interview.
 fn design_problems(problems: &[Problem]) -> Tag {
-    let line = |href: String, title: &'static str, about: &'static str| {
-        let link = tag!(a, href: href).child(tag!(b).text(title));
-        tag!(li).child(tag!(div).child(link).child(tag!(p).text(about)))
-    };
     let lines = problems.iter().map(|problem| {
         let step = Step::of(problem);
-        line(step.address(), problem.title, problem.about)
-            .maybe(step.is_done().then(|| tag!(span, class: "tone-ok").text("✓ Solved")))
+        line(step.address(), problem.title, problem.about).maybe(step.is_done().then(solved))
     });
     let interview = line(
         Route::Interview.write(),
@@ -77,25 +102,12 @@ fn design_problems(problems: &[Problem]) -> Tag {
     section("On the whiteboard").child(tag!(ul, class: "to-do").children(lines.chain([interview])))
 }
 
-fn try_this(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Tag {
-    let titled = lab.0.guide.tries.iter().zip(lab.0.practice.tries).enumerate();
-    let lines = titled.map(|(nth, (it, title))| {
-        let start = button(("Try", nth), (title, it.say), progress.has(&tried(nth)));
-        let tab = it.tab().and_then(|tab| Tab::of(tab.split('=').next()?));
-        tag!(li)
-            .child(start.clicked(on_click(on, Msg::Guide(Ask::Try(nth)))))
-            .child(tag!(div).text(*title))
-            .maybe(tab.map(|tab| tag!(small).text(tab.label())))
-    });
-    section("Try this").child(tag!(ul, class: "to-do").children(lines))
-}
-
-/// The button of a line. It covers the whole line.
-fn button((kind, nth): (&str, usize), (title, text): (&str, &'static str), is_done: bool) -> Tag {
-    let name = format!("{kind} {}: {title}{}", nth + 1, if is_done { ", done" } else { "" });
+/// The button of a challenge. It covers the whole line.
+fn button(nth: usize, Challenge { title, ask, .. }: &Challenge, is_done: bool) -> Tag {
+    let name = format!("Challenge {}: {title}{}", nth + 1, if is_done { ", done" } else { "" });
     let sign = match is_done {
         true => tag!(b, class: "tone-ok").text("✓").into(),
         false => crate::ui::icons::play(),
     };
-    tag!(button, class: "icon", "aria-label": name, "aria-description": text).child(sign)
+    tag!(button, class: "icon", "aria-label": name, "aria-description": *ask).child(sign)
 }

@@ -1,6 +1,7 @@
 //! What the guide shows at one instant, as plain data.
 
 use super::attempt::{Attempt, Stand};
+use super::story::StoryQuestion;
 use super::{Damage, Guide, Mode};
 use crate::panels::figures::number;
 use crate::panels::laws::face;
@@ -17,6 +18,9 @@ pub struct Shown {
     pub(super) mode: Mode,
     pub(super) caption: Caption,
     pub(super) was_led: bool,
+    pub(super) question: StoryQuestion,
+    /// Whether the choices of *Fix it* are loaded.
+    pub(super) has_choices: bool,
     pub(super) playback: Playback,
     /// The sentence of the stop.
     pub(super) say: &'static str,
@@ -103,6 +107,8 @@ impl Guide {
         Shown {
             mode: self.mode,
             was_led: self.was_led,
+            question: self.question,
+            has_choices: self.entry.fix().is_some(),
             playback: match (session.is_walking(), session.is_playing()) {
                 (true, true) => Playback::Playing,
                 (true, false) => Playback::Paused,
@@ -137,7 +143,17 @@ impl Guide {
         let broken = broken.or_else(|| laws.clone().find(|law| law.warning.is_some()));
         let is_over = session.has_ended() && (broken.is_some() || !session.is_by_hand())
             || session.is_cut_off();
+        let has_asked =
+            self.is_in_story() && self.stops().last().is_some_and(|it| it.ask().is_some());
         match look {
+            _ if let Some((nth, spec)) =
+                self.picked().zip(self.entry.fix()).filter(|_| has_asked) =>
+            {
+                Some((
+                    "picked",
+                    ["You chose “", spec.choices[nth].text, "”. Test it later in Play."].concat(),
+                ))
+            }
             Some(Look::Law(name)) => reading.laws.iter().find(|law| law.name == name).map(of_law),
             Some(Look::Figure(key)) => {
                 let figure = reading.figures.iter().find(|figure| figure.key == key)?;

@@ -7,6 +7,7 @@ use super::attempt::Attempt;
 use super::{Ask, Guide};
 use crate::session::{Msg, Session};
 use crate::ui::hear::on_click;
+use crate::ui::tab_row::Tab;
 use kernel::link;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -68,7 +69,7 @@ impl Guide {
             false => "Your solution is kept. ",
         };
         let ask = |ask| on_click(on, Msg::Guide(ask));
-        let back = tag!(button, class: "place").clicked(ask(Ask::Tab("practice")));
+        let back = tag!(button, class: "place").clicked(ask(Ask::Tab(Tab::Practice)));
         let end =
             tag!(button, class: "plain", "aria-label": "Leave the task", title: "Leave the task");
         Some(

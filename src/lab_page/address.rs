@@ -2,10 +2,10 @@
 
 use super::LabPage;
 use crate::session::Session;
-use crate::shell::browser;
 use crate::shell::route::{QUESTION, Route, with_task};
+use crate::shell::{browser, progress};
 use crate::tabs::check::Inquiry;
-use crate::ui::tab_row::Tab;
+use crate::ui::tab_row::{LESSON, Tab};
 use gloo::timers::callback::Timeout;
 use kernel::link;
 
@@ -34,6 +34,8 @@ pub struct Address {
     real: String,
     /// What the address says of the tab.
     tab: String,
+    /// Whether the lesson of *Learn* is in sight, and not its story.
+    pub is_reading: bool,
     /// Whether *Back* is to lead to the link in the address, once another is written.
     is_kept: bool,
     /// Present while a change waits to be written.
@@ -53,6 +55,7 @@ impl Address {
             real_written: String::new(),
             real: String::new(),
             tab: String::new(),
+            is_reading: false,
             is_kept: false,
             waiting: None,
         }
@@ -113,6 +116,11 @@ impl Address {
         std::mem::replace(&mut self.tab, tab.to_owned()) != tab
     }
 
+    /// The key of a tab in an address with this part on the guide, or nothing where the rest implies it.
+    pub fn key_of(&self, tab: Tab, guide: &str, real: &str) -> &'static str {
+        if self.is_reading { LESSON } else { tab.in_address(guide, &self.many, real) }
+    }
+
     /// Keeps this moment in the browser's history. In a frame, *Back* belongs to the page around it.
     fn keep(&mut self, seen: Option<(String, String)>, tab: Tab) {
         self.write(seen, tab);
@@ -133,8 +141,7 @@ impl Address {
         self.waiting = None;
         let Some((guide, text)) = seen else { return };
         let is_kept = std::mem::take(&mut self.is_kept);
-        let tab =
-            if self.embed.is_some() { "" } else { tab.in_address(&guide, &self.many, &self.real) };
+        let tab = if self.embed.is_some() { "" } else { self.key_of(tab, &guide, &self.real) };
         let is_same = !self.is_new(&text, &guide)
             && self.tab == tab
             && self.many_written == self.many
@@ -194,6 +201,10 @@ impl LabPage {
 
     pub(super) fn write_address(&mut self) {
         self.address.write(self.seen_at_rest(), self.show.tab);
+        let fragment = browser::fragment();
+        if matches!(Route::read(&fragment), Route::Lab { embed: None, .. }) {
+            progress::note_latest(&fragment);
+        }
     }
 
     /// Keeps this moment in the browser's history.

@@ -31,7 +31,9 @@ pub struct Controls {
     pub(super) judge_on: fn(&mut Guide, &mut Session, &dyn Fn() -> bool) -> bool,
     pub(super) embed: Layout<Tag>,
     pub(super) side: Layout<Option<Vec<Html>>>,
-    pub(super) panels: Layout<[Option<Html>; 4]>,
+    pub(super) panels: Layout<[Option<Html>; 3]>,
+    pub(super) onward: fn(&LabPage, &Context<LabPage>) -> Option<Tag>,
+    pub(super) quiz: fn(&LabPage, &Context<LabPage>) -> Option<Tag>,
     pub(super) heading: Layout<Option<Tag>>,
     pub(super) board: fn(&LabPage, &Context<LabPage>, &Session, &Scene) -> Option<Html>,
     pub(super) plan: Layout<Option<Tag>>,
@@ -65,6 +67,8 @@ static CONTROLS: Chunk<&'static Controls> = chunk!(page_controls: &'static Contr
     embed: LabPage::embed,
     side: LabPage::side_controls,
     panels: LabPage::panel_contents,
+    onward: LabPage::onward_bar,
+    quiz: LabPage::quiz_bar,
     heading: LabPage::heading,
     board: LabPage::board,
     plan: LabPage::plan,
@@ -136,6 +140,8 @@ impl LabPage {
         self.controls = Controls::here(ctx.props().lab);
         if self.controls.is_some() {
             ctx.link().send_message_batch(waiting.messages);
+        } else {
+            self.guide.skip_question();
         }
     }
 
@@ -149,12 +155,19 @@ impl LabPage {
         };
         let stops = ctx.props().lab.guide.story.len();
         match (asked, &mut self.session) {
-            (Some(Msg::Guide(Ask::Stop(nth))), Ok(session)) if nth < stops => {
+            (Some(Msg::Guide(Ask::Stop(nth))), Ok(session))
+                if nth < stops && !self.guide.asks_before(nth) =>
+            {
                 self.pending.messages.clear();
                 self.guide.go_to(nth, session);
                 self.wanted = Some(super::guided::TOP);
                 self.show.is_arranged = false;
                 self.renew(ctx);
+            }
+            // The story's question needs the controls.
+            (Some(Msg::Guide(Ask::Stop(nth))), _) if nth < stops => {
+                self.pending.messages = vec![msg];
+                self.load_controls(ctx);
             }
             (Some(Msg::Use(action)), _)
                 if let Some(first) =

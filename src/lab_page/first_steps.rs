@@ -64,7 +64,7 @@ impl LabPage {
         let Ok(session) = &mut self.session else { return };
         session.request(action);
         self.show.is_arranged = false;
-        self.tick(ctx, Step::Use);
+        self.tick(Step::Use);
         self.renew(ctx);
     }
 }

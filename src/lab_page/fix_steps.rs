@@ -5,8 +5,11 @@ use super::steps::Step;
 use super::{LabPage, PageMsg};
 use crate::panels::choices::{Mark, choices};
 use crate::panels::verdict;
+use crate::session::Msg;
 use crate::shell::route::Route;
-use crate::ui::words::sentence;
+use crate::tabs::lesson::Wanted;
+use crate::ui::hear::on_click;
+use crate::ui::words::{sentence, short_title};
 use lab_kit::fix::{FixSpec, Form, Judge, Report, Standing};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -33,11 +36,17 @@ impl LabPage {
         let mark = |nth| -> Option<Mark> {
             let params = spec.with_choice(lab.0, &fixing.params, Some(nth));
             // The opening may have these values, and its verdict must not mark the choice.
-            let is_harmful = fixing.harm_under(&params)?;
+            let Some(is_harmful) = fixing.harm_under(&params) else {
+                return (self.guide.picked() == Some(nth))
+                    .then(|| ("tone-soft", "your guess".to_owned()));
+            };
             Some(match fixing.report_on(&params) {
                 Some(report) => {
                     let (tone, sign) = verdict::face(report.standing);
                     (tone, [sign, "\u{a0}", report.standing.label()].concat())
+                }
+                None if is_harmful && spec.is_harm_unavoidable() => {
+                    ("tone-wait", "the harm remains".to_owned())
                 }
                 None if is_harmful => ("tone-lost", "✕\u{a0}failed in this run".to_owned()),
                 None => ("tone-soft", "survived this run".to_owned()),
@@ -86,10 +95,16 @@ impl LabPage {
         vec![tag!(p).text(question).into(), status.into(), rest]
     }
 
-    /// The way back to the choices, and to more about a verdict.
+    /// The way on from a right answer, back to the choices, and to more about a verdict.
     fn ways_on(&self, ctx: &Context<Self>, spec: &FixSpec, report: &Report) -> Tag {
         let chosen = self.fixing.chosen.map(|nth| &spec.choices[nth]);
-        let class = if self.next_step().is_some() { "go" } else { "" };
+        let is_right = self.fixing.is_right(ctx.props().lab.0, spec);
+        let place = Some(Wanted::Sentence(spec.lesson_at));
+        let why =
+            tag!(button, class: "go").clicked(ctx.link().callback(move |_| PageMsg::Read(place)));
+        let is_unfinished = report.standing == Standing::Unfinished;
+        let smaller = tag!(button, class: "go")
+            .clicked(on_click(&self.on, Msg::Preset(ctx.props().lab.play_preset())));
         let back = if chosen.is_some() { "Try another choice" } else { "See the choices" };
         let code = chosen
             .and_then(|it| it.code_note)
@@ -101,12 +116,17 @@ impl LabPage {
             _ => &[],
         };
         let links = onward.iter().filter_map(|slug| labs::listed(slug)).map(|lab| {
-            let name = lab.card.title.split([':', ',']).next().unwrap_or_default();
-            tag!(a, href: Route::lab(lab.card.slug).write() + "?tab=play")
-                .text([name, " →"].concat())
+            tag!(a, href: Route::lab(lab.card.slug).write()).text(short_title(lab.card.title))
         });
         tag!(div, class: "verdict-keys")
-            .child(button(ctx, class, back, || FixMsg::Open(Step::Fix)))
+            .maybe(is_right.then(|| why.text("Next: read why →")))
+            .maybe(is_unfinished.then(|| smaller.text("Start again, with a small system")))
+            .child(button(
+                ctx,
+                if is_right || is_unfinished { "place" } else { "go" },
+                back,
+                || FixMsg::Open(Step::Fix),
+            ))
             .maybe(code)
             .maybe(check)
             .children(links)

@@ -2,6 +2,7 @@
 
 use super::steps::Step;
 use super::{LabPage, PageMsg};
+use crate::quiz;
 use crate::session::Watch;
 use crate::shell::browser;
 use crate::tabs::check::Heading;
@@ -24,6 +25,10 @@ pub(super) struct Fixing {
     pub params: Vec<i64>,
     /// The index of the choice that they have.
     pub chosen: Option<usize>,
+    /// The choice that was pressed first on this visit.
+    pub first_choice: Option<usize>,
+    /// Whether the quiz has an answer of this visit.
+    is_noted: bool,
     /// The latest fault, once the picture has shown the outcome of one.
     pub incident: Option<Incident>,
     /// Whether the picture is at that fault's outcome.
@@ -73,20 +78,24 @@ impl Fixing {
     }
 
     /// Whether the learner has changed what the fault met first, by a choice or by hand.
-    pub fn is_changed(&self, entry: &Entry, spec: &FixSpec) -> bool {
+    fn is_own(&self, entry: &Entry, spec: &FixSpec) -> bool {
         let mut first = spec.with_choice(entry, &entry.opening_params(), None);
         for (nth, _) in entry.params.iter().enumerate().filter(|it| it.1.key == entry.play.today) {
             first[nth] = self.params[nth];
         }
-        first != self.params
+        self.incident.is_some() && first != self.params
+    }
+
+    /// Whether the verdict that is shown is on such a change, and that is a right answer.
+    pub fn is_right(&self, entry: &Entry, spec: &FixSpec) -> bool {
+        let is_harmful = self.harm_under(&self.params) == Some(true);
+        self.is_own(entry, spec)
+            && self.report().is_some_and(|it| spec.is_right(it.standing, is_harmful))
     }
 
     /// Closes the verdict, and ends its search.
     pub fn close(&mut self) {
-        if std::mem::take(&mut self.is_asked) && self.report_on(&self.params).is_none() {
-            self.worker = None;
-        }
-        self.failure = None;
+        (self.is_asked, self.worker, self.failure) = (false, None, None);
     }
 }
 
@@ -113,22 +122,41 @@ impl LabPage {
         fixing.is_at_outcome = incident.as_ref().is_some_and(|it| it.last == step);
         match incident {
             Some(it) if it.last <= step => {
-                if fixing.harm_under(&fixing.params) != Some(it.is_harmful) {
-                    fixing.harms.push((fixing.params.clone(), it.is_harmful));
-                }
+                fixing.harms.retain(|(params, _)| *params != fixing.params);
+                fixing.harms.push((fixing.params.clone(), it.is_harmful));
                 fixing.incident = Some(it);
             }
             // The steps keep their places while a fault is shown.
             Some(_) => {}
             None => fixing.incident = None,
         }
+        let is_harmful = fixing
+            .harm_under(&fixing.params)
+            .filter(|_| fixing.is_at_outcome && fixing.chosen.is_some());
+        let is_refuted = entry.fix().zip(is_harmful).is_some_and(|(spec, is_harmful)| {
+            !spec.is_harm_unavoidable() && is_harmful != (spec.form == Form::Rule)
+        });
+        if is_refuted {
+            self.note_answer(entry.card.slug, false);
+        }
     }
 
-    /// Asks for the lab's choices once the learner has pressed something, or a task needs them.
+    /// Tells the quiz how the first answer of this visit did: the guess in the story, or else the first choice.
+    fn note_answer(&mut self, slug: &str, is_right: bool) {
+        if let Some(first) =
+            self.fixing.first_choice.map(|first| self.guide.picked().unwrap_or(first))
+            && !std::mem::replace(&mut self.fixing.is_noted, true)
+        {
+            quiz::note(slug, quiz::FIX, is_right && self.fixing.chosen == Some(first));
+        }
+    }
+
+    /// Asks for the lab's choices once the learner has pressed something, or the story or a task needs them.
     pub(super) fn load_fix(&mut self, ctx: &Context<Self>) {
         let (lab, fixing) = (ctx.props().lab, &mut self.fixing);
         let has_press = self.session.as_ref().is_ok_and(|it| !it.run().recipe().inputs.is_empty());
         let is_wanted = self.show.tab == Tab::Play && (has_press || self.steps.has_opened())
+            || self.guide.needs_choices()
             || self.show.guided.task.as_ref().is_some_and(|task| task.is_choice);
         if is_wanted
             && lab.steps().is_some()
@@ -163,10 +191,10 @@ impl LabPage {
                 if let Some(order) = self.fixing.report().and_then(|it| it.order.clone()) {
                     self.search_as_ordered(order);
                     self.show_tab(ctx, Tab::Check);
-                    browser::focus(&["#", Tab::Check.id()].concat());
+                    browser::focus(&["#", &Tab::Check.id()].concat());
                 }
             }
-            FixMsg::Code(note) => self.read_code(ctx, lesson::Wanted::Line(note)),
+            FixMsg::Code(note) => self.read_lesson(ctx, Some(lesson::Wanted::Line(note))),
         }
         self.renew(ctx);
     }
@@ -180,9 +208,6 @@ impl LabPage {
         (self.fixing.is_asked, self.steps.heir) = (true, Some(Step::Prove));
         if self.fixing.report().is_some() {
             return self.show_report(ctx);
-        }
-        if self.fixing.worker.is_some() {
-            return self.hear(ctx, WorkerEvent::Said(Reply::Ready));
         }
         match Helper::start(ctx.link().callback(|event| PageMsg::Fix(FixMsg::Worker(event)))) {
             Ok(worker) => self.fixing.worker = Some(worker),
@@ -199,6 +224,8 @@ impl LabPage {
                 fixing.worker.as_ref().and_then(|worker| worker.send(&order).err())
             }
             WorkerEvent::Said(Reply::Examined(params, report)) => {
+                // A worker's memory never shrinks, and would count against the limit of the next search.
+                fixing.worker = None;
                 fixing.reports.push((params, Rc::from(report)));
                 return self.show_report(ctx);
             }
@@ -215,11 +242,14 @@ impl LabPage {
     fn show_report(&mut self, ctx: &Context<Self>) {
         let lab = ctx.props().lab;
         let Some((report, spec)) = self.fixing.report().cloned().zip(lab.fix()) else { return };
-        let is_own = self.fixing.incident.is_some() && self.fixing.is_changed(lab.0, spec);
-        let is_harmful = self.fixing.harm_under(&self.fixing.params) == Some(true);
-        if is_own && spec.is_right(report.standing, is_harmful) {
-            self.tick(ctx, Step::Fix);
-            self.tick(ctx, Step::Prove);
+        let (is_own, is_right) =
+            (self.fixing.is_own(lab.0, spec), self.fixing.is_right(lab.0, spec));
+        if is_right {
+            self.tick(Step::Fix);
+            self.tick(Step::Prove);
+        }
+        if is_own {
+            self.note_answer(lab.card.slug, is_right);
         }
         let is_shown = self.show.tab == Tab::Play && self.is_play_on_stage();
         let Some((trace, link)) = report

@@ -1,17 +1,19 @@
 //! What a user or an address asks goes through the guide, and from there to the session. The tab follows.
 //!
-//! A story shows only on *Story*, and a task only on *Practice*: on the other tabs it waits. A user who changes the
+//! A story shows only on *Learn*, and a task only on *Practice*: on the other tabs it waits. A user who changes the
 //! run of a story or of a question comes to *Play*.
 
 use super::steps::Step;
-use super::{LabPage, LabPageProps, sharing};
+use super::{LabPage, LabPageProps};
 use crate::guide::{Ask, Guide, Mode};
-use crate::session::{Msg, Session};
+use crate::session::Msg;
 use crate::shell::browser;
 use crate::shell::route::{QUESTION, STORY, without_task};
 use crate::tabs::check::Inquiry;
-use crate::tabs::lesson;
-use crate::ui::tab_row::Tab;
+use crate::tabs::many;
+use crate::tabs::question::Question;
+use crate::ui::tab_row::{LESSON, Tab};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The id of the page's content: its top.
@@ -25,22 +27,20 @@ pub fn tab_of(guide: &Guide, tab: Tab) -> Tab {
     match (guide.mode(), tab) {
         _ if !tab.has_stage() => tab,
         _ if guide.is_in_task() => Tab::Practice,
-        (Mode::Story(_), _) => Tab::Story,
-        (_, Tab::Story) => Tab::Play,
+        (Mode::Story(_), _) => Tab::Learn,
+        (_, Tab::Learn) => Tab::Play,
         _ => tab,
     }
 }
 
 impl LabPage {
-    /// The tabs of this lab.
-    pub(super) fn tabs(ctx: &Context<Self>) -> Vec<Tab> {
-        let lab = ctx.props().lab;
-        let is_there = |tab: &Tab| match tab {
-            Tab::Check => lab.card.check.is_some(),
-            Tab::Real => (lab.real)().is_some(),
+    /// Whether this lab has a view.
+    fn has_view(ctx: &Context<Self>, tab: Tab) -> bool {
+        match tab {
+            Tab::Check => ctx.props().lab.card.check.is_some(),
+            Tab::Real => (ctx.props().lab.real)().is_some(),
             _ => true,
-        };
-        Tab::ALL.into_iter().filter(is_there).collect()
+        }
     }
 
     /// Shows the run of the address. Without the controls it names a stop, the opening of *Play*, or nothing.
@@ -76,7 +76,7 @@ impl LabPage {
         match task {
             Some(code) => self.guide.open_waiting(code, &props.link, session),
             // The lesson's links to runs do not know the reader's task.
-            None if self.show.tab == Tab::Lesson && props.embed.is_none() => {}
+            None if self.address.is_reading => {}
             None => self.guide.end_task(),
         }
         let question = guide.strip_prefix(QUESTION);
@@ -84,7 +84,7 @@ impl LabPage {
         let is_bare = has_no_run && props.many.is_empty() && props.real.is_empty();
         let opens_play = match Tab::of(&props.tab) {
             Some(Tab::Play | Tab::Check | Tab::Practice | Tab::Many) if is_bare => true,
-            _ => question.is_some() || has_no_run && props.many.starts_with("question:"),
+            _ => question.is_some() || has_no_run && props.many.starts_with(many::QUESTION),
         };
         let part = if is_bare && !opens_play { "story=1" } else { guide };
         self.guide.open(part, &link, session);
@@ -106,7 +106,7 @@ impl LabPage {
         self.address.has_other_tab(&props.tab);
         let named = Tab::of(&props.tab).filter(|_| props.embed.is_none());
         let tab = named.unwrap_or_else(|| Tab::implied(&props.guide, &props.many, &props.real));
-        let is_shown = props.embed.is_none() && LabPage::tabs(ctx).contains(&tab);
+        let is_shown = props.embed.is_none() && LabPage::has_view(ctx, tab);
         match if is_shown { tab } else { tab_of(&self.guide, Tab::Play) } {
             Tab::Check => self.follow_question(ctx),
             tab @ (Tab::Play | Tab::Practice) if named.is_none() => {
@@ -124,11 +124,21 @@ impl LabPage {
                 }
                 if self.runs.is_borrowed || self.runs.is_stand_in {
                     self.stage_for(tab);
+                } else if tab == Tab::Learn && has_run {
+                    self.set_arriving_run_aside();
                 }
                 self.open(tab);
             }
         }
+        if self.show.tab == Tab::Learn && props.embed.is_none() {
+            self.address.is_reading = false;
+            self.wanted = self.show.has_lesson.then_some(TOP);
+            if props.tab == LESSON {
+                self.show_lesson();
+            }
+        }
         self.renew(ctx);
+        self.open_quiz_question(ctx);
     }
 
     /// Opens *Check* on the question of the address. An address with a run has the form for that run.
@@ -150,13 +160,53 @@ impl LabPage {
     /// Opens the tab that the user has chosen.
     pub(super) fn choose(&mut self, ctx: &Context<Self>, tab: Tab) {
         let Ok(session) = &self.session else { return };
+        let tab = match tab {
+            Tab::Check if LabPage::has_view(ctx, tab) => self.show.check_view,
+            Tab::Check => Tab::Many,
+            tab => tab,
+        };
+        self.focus = None;
         let is_left = self.guide.is_left_by(&Msg::Guide(Ask::Stop(0)), session);
         let leaves_task = tab == Tab::Play && self.guide.is_in_task();
-        if (tab == Tab::Story && is_left || leaves_task) && !self.runs.is_borrowed {
+        if (tab == Tab::Learn && is_left || leaves_task) && !self.runs.is_borrowed {
             self.keep_address();
+        }
+        // The lab's questions are about other designs than the user's.
+        if tab == Tab::Many
+            && tab != self.show.tab
+            && ctx.props().lab.measure.own_metric.is_some()
+            && self.has_own_run()
+            && self.address.many().starts_with(many::QUESTION)
+        {
+            self.show.many_presses += 1;
         }
         self.stage_for(tab);
         self.show_tab(ctx, tab);
+    }
+
+    /// Shows the answer to a question of the list on *Check*.
+    pub(super) fn ask_from_list(&mut self, ctx: &Context<Self>, question: Question) {
+        match question {
+            Question::Check(Some(nth)) => {
+                self.ask(nth);
+                self.open(Tab::Check);
+            }
+            Question::Check(None) => {
+                self.check_own_run();
+                self.open(Tab::Check);
+            }
+            Question::Many(nth) => {
+                self.stage_for(Tab::Many);
+                self.open(Tab::Many);
+                match nth.map(|nth| ctx.props().lab.questions.many[nth].key) {
+                    Some(key) => self.address.measure([many::QUESTION, key].concat()),
+                    None => self.show.many_presses += 1,
+                }
+            }
+        }
+        // The button has gone away with its press.
+        self.focus = Some(".lab > :not([hidden]) .question[tabindex]".to_owned());
+        self.show_tab(ctx, self.show.tab);
     }
 
     /// On *Practice*, goes on with the task that waits. On any other tab, the form for a task is gone.
@@ -177,30 +227,16 @@ impl LabPage {
         self.renew(ctx);
     }
 
-    /// Opens the lesson at a place in “The code”. *Back* returns to the run.
-    pub(super) fn read_code(&mut self, ctx: &Context<Self>, place: lesson::Wanted) {
-        self.session.iter_mut().for_each(Session::skip_to_outcome);
-        self.keep_address();
-        self.choose(ctx, Tab::Lesson);
-        self.open_lesson_at(place);
-    }
-
-    /// The lesson scrolls to this place by itself. The page must not scroll to its top, which may come later.
-    fn open_lesson_at(&mut self, place: lesson::Wanted) {
-        self.wanted = None;
-        lesson::open_at(Some(place));
-    }
-
     /// Opens a tab, and lets the guide show what belongs to it. The run stays, except for the story.
     fn open(&mut self, tab: Tab) {
         let Ok(session) = &mut self.session else { return };
         if tab != tab_of(&self.guide, tab) {
-            let ask = if tab == Tab::Story { self.guide.resumed_story() } else { Ask::Leave };
+            let ask = if tab == Tab::Learn { self.guide.resumed_story() } else { Ask::Leave };
             self.guide.apply(Msg::Guide(ask), session);
             (self.show.buttons, self.show.is_arranged) = Default::default();
         }
         if tab != self.show.tab
-            && !matches!(tab, Tab::Story | Tab::Play)
+            && !matches!(tab, Tab::Learn | Tab::Play)
             && session.journey().is_none()
         {
             self.guide.hold(session);
@@ -233,6 +269,16 @@ impl LabPage {
             self.steps.fold();
             self.steps.heir = taken.map(|_| Step::Fix);
         }
+        if matches!(msg, Msg::Choose(_)) && self.show.tab == Tab::Learn {
+            self.focus = Some(".guide-keys .go".to_owned());
+        }
+        if let Msg::Choose(nth) = msg
+            && taken.is_some()
+        {
+            self.fixing.first_choice.get_or_insert(nth);
+            // The repair of the run before may have no place in this one.
+            Rc::make_mut(&mut self.show.buttons).forget_repair();
+        }
         let is_borrowed = self.runs.is_borrowed;
         if !is_borrowed && self.session.as_ref().is_ok_and(|it| self.guide.is_left_by(&msg, it)) {
             self.keep_address();
@@ -253,9 +299,7 @@ impl LabPage {
         let (is_preset, here) = (matches!(msg, Msg::Preset(_)), self.show.tab);
         let restarts = is_preset || matches!(msg, Msg::Turn(..));
         let tab = match &msg {
-            Msg::Guide(Ask::Stop(_) | Ask::Try(_) | Ask::Unshield(_) | Ask::Task(_)) => {
-                Some(Tab::Play)
-            }
+            Msg::Guide(Ask::Stop(_) | Ask::Unshield(_) | Ask::Task(_)) => Some(Tab::Play),
             Msg::Preset(_) => Some(here),
             // A counterexample plays beside its verdict.
             Msg::Watch(_) | Msg::Follow(_) => {
@@ -267,7 +311,7 @@ impl LabPage {
             (self.show.tab, self.show.buttons) = (tab, Default::default());
             self.wanted = (!is_preset).then_some(TOP);
         }
-        let tab = self.guide.apply(msg, session);
+        self.guide.apply(msg, session);
         self.show.is_arranged = false;
         if !self.show.tab.has_stage() && restarts {
             session.pause();
@@ -281,43 +325,13 @@ impl LabPage {
                 false => self.show.tab = Tab::Play,
             }
         }
-        if let Some(tab) = tab {
-            self.lead_to(tab);
-        }
         let is_unfinished =
             self.session.as_ref().is_ok_and(|it| it.needs_more_presses() || it.is_refused());
         // A choice gets its tick from a right verdict.
         let is_done = |step: &Step| *step == Step::Break || *step == Step::Use && !is_unfinished;
         if let Some(step) = taken.filter(is_done) {
-            self.tick(ctx, step);
+            self.tick(step);
         }
         self.renew(ctx);
-    }
-
-    /// Opens a tab as [`lab_kit::guide::Go::Tab`] names it. The lesson may name one of its parts.
-    fn lead_to(&mut self, tab: &'static str) {
-        let (key, part) = tab.split_once('=').unwrap_or((tab, ""));
-        match (Tab::of(key), &self.session) {
-            (Some(tab), session) => {
-                let proof = session.as_ref().map_or(0, |it| it.entry().questions.proof());
-                if tab == Tab::Many {
-                    self.address.measure(part.to_owned());
-                }
-                match (tab, self.guide.mode()) {
-                    // A line of *Try this* is about the run that it has set.
-                    (Tab::Check, Mode::Try(_)) => self.open_form(),
-                    (Tab::Check, _) => self.ask(proof),
-                    _ => self.stage_for(tab),
-                }
-                self.open(tab);
-                self.wanted = Some(TOP);
-                if tab == Tab::Lesson && !part.is_empty() {
-                    self.open_lesson_at(lesson::Wanted::Section(part));
-                }
-                browser::focus(&["#", tab.id()].concat());
-            }
-            (None, Ok(session)) => sharing::compare(session),
-            (None, Err(_)) => {}
-        }
     }
 }

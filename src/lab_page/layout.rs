@@ -12,7 +12,7 @@ use crate::shell::masthead::lab_masthead;
 use crate::shell::theme::ThemeSwitch;
 use crate::terms;
 use crate::ui::still::{Part, draw_story, still_by};
-use crate::ui::tab_row::{Tab, tabs};
+use crate::ui::tab_row::{Tab, reality_switch, tabs};
 use kernel::decimal::fixed;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -27,7 +27,7 @@ impl LabPage {
         let scenery = tab.has_stage().then(|| {
             let may_break =
                 tab != Tab::Check && (self.guide.is_in_task() || session.entry().steps().is_none());
-            let player = self.controls.filter(|_| tab != Tab::Story);
+            let player = self.controls.filter(|_| tab != Tab::Learn);
             tag!(div, class: "scenery")
                 .maybe(self.controls.and_then(|controls| (controls.heading)(self, ctx, session)))
                 .child(self.stage(ctx, session))
@@ -35,14 +35,15 @@ impl LabPage {
                 .child(self.details(ctx, session))
         });
         let lab = tag!(div, class: "lab", id: "tab-panel", role: "tabpanel",
-            "aria-labelledby": tab.id(), "data-tab": tab.key())
+            "aria-labelledby": tab.id(), "data-tab": tab.key(), "data-reading": self.address.is_reading)
         .maybe(self.side(ctx, session))
         .children(self.panels(ctx, session))
-        .maybe(scenery);
+        .maybe(scenery)
+        .maybe(self.controls.and_then(|controls| (controls.onward)(self, ctx)));
         let on_close = ctx.link().callback(|()| PageMsg::Help(false));
         tag!(div, class: "lab-page", "data-story-only": self.controls.is_none())
             .child(self.masthead(ctx))
-            .child(tag!(main, id: "main").child(lab).child(self.said()))
+            .child(tag!(main, id: "main").child(lab).child(self.said()).maybe(self.lesson(ctx)))
             .child(help(self.sheet.clone(), &on_close))
             .maybe(self.controls.map(|controls| (controls.meanings)()))
             .into()
@@ -80,16 +81,28 @@ impl LabPage {
         let own = tag!(div, class: "row").child(keys).child(html! { <ThemeSwitch /> });
         let tools = lab_tools(own, &self.show.telling, &link.callback(PageMsg::Share));
         lab_masthead(&ctx.props().lab.card)
-            .child(tabs(LabPage::tabs(ctx), self.show.tab, &link.callback(PageMsg::Choose)))
+            .child(
+                self.controls
+                    .and_then(|controls| (controls.quiz)(self, ctx))
+                    .map(Html::from)
+                    .unwrap_or_default(),
+            )
+            .child(tabs(self.show.tab, &link.callback(PageMsg::Choose)))
             .child(tag!(div, class: "tools").child(tools))
     }
 
-    /// What stands beside the picture on the tabs *Story*, *Play* and *Practice*.
+    /// The switch between the simulation and the real thing, in a lab that has both.
+    pub(super) fn switch(&self, ctx: &Context<Self>) -> Option<Tag> {
+        let is_shown = self.show.tab.in_row() == Tab::Play && (ctx.props().lab.real)().is_some();
+        is_shown.then(|| reality_switch(self.show.tab, &ctx.link().callback(PageMsg::Switch)))
+    }
+
+    /// What stands beside the picture on the tabs *Learn*, *Play* and *Practice*.
     fn side(&self, ctx: &Context<Self>, session: &Session) -> Option<Tag> {
-        let parts = if self.show.tab == Tab::Story {
+        let parts = if self.show.tab == Tab::Learn {
             let question = tag!(p, class: "question").text(ctx.props().lab.card.question);
             let status = self.controls_status(ctx).map(Html::from).unwrap_or_default();
-            vec![question.into(), self.guide_bar(ctx), status]
+            vec![question.into(), self.guide_bar(ctx), self.story_links(ctx).into(), status]
         } else if let Some(controls) = self.controls {
             (controls.side)(self, ctx, session)?
         } else {
@@ -104,12 +117,13 @@ impl LabPage {
         Some(
             tag!(div, class: "side", style: self.walked(session))
                 .key([self.show.tab.key(), task].concat())
+                .maybe(self.switch(ctx))
                 .maybe(self.controls.and_then(|controls| (controls.plan)(self, ctx, session)))
                 .children(parts),
         )
     }
 
-    /// The way back to a task that waits. Or where the story or the task stands in the plan for an interview, while
+    /// The way back to a task that waits. Or where the lab or the task stands in the plan for an interview, while
     /// the learner follows that plan.
     pub(super) fn plan(&self, ctx: &Context<Self>, session: &Session) -> Option<Tag> {
         let place = || crate::place::Place::of(ctx.props().lab.card.slug, self.guide.task_code());
@@ -121,7 +135,7 @@ impl LabPage {
         self.guide.is_in_story().then(|| ["--walked:", &fixed(session.walked(), 3)].concat())
     }
 
-    /// The parts of that on the tabs other than *Story*.
+    /// The parts of that on the tabs other than *Learn*.
     pub(super) fn side_controls(
         &self,
         ctx: &Context<Self>,
@@ -130,10 +144,12 @@ impl LabPage {
         let (lab, guided) = (ctx.props().lab, &self.show.guided);
         Some(match (self.show.tab, &guided.task) {
             (Tab::Play, _) => self.play_controls(ctx, session),
-            (Tab::Practice, Some(task)) if task.is_writing() => [guide::way_out(task, &self.on)]
-                .into_iter()
-                .chain(self.own_side(ctx, session))
-                .collect(),
+            (Tab::Practice, Some(task)) if task.is_writing() => {
+                [guide::way_out(lab, task, &self.on)]
+                    .into_iter()
+                    .chain(self.own_side(ctx, session))
+                    .collect()
+            }
             (Tab::Practice, Some(task)) => {
                 vec![self.guide_bar(ctx), self.moves(ctx, session, task).into()]
             }
@@ -206,7 +222,7 @@ impl LabPage {
 
     /// What a reader of the screen hears of the simulated run. *For real* and the lesson do not show that run.
     fn said(&self) -> Tag {
-        let is_shown = !matches!(self.show.tab, Tab::Real | Tab::Lesson);
+        let is_shown = self.show.tab != Tab::Real && !self.address.is_reading;
         tag!(p, class: "unseen", "aria-live": "polite")
             .text(is_shown.then(|| self.show.said.clone()))
     }

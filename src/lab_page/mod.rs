@@ -10,6 +10,8 @@ mod fix_steps;
 mod fixing;
 mod guided;
 mod layout;
+mod learn;
+mod onward;
 mod own_side;
 mod panels;
 mod play_column;
@@ -26,7 +28,8 @@ use crate::share::{Embed, Feedback, Told, Wanted};
 use crate::shell::masthead::unplayable;
 use crate::shell::{browser, help};
 use crate::tabs::many::{self, PageCommand};
-use crate::tabs::{check, code, lesson};
+use crate::tabs::question::Question;
+use crate::tabs::{check, lesson};
 use crate::ui::lab_ref::LabRef;
 use crate::ui::tab_row::Tab;
 use address::Address;
@@ -97,6 +100,7 @@ pub struct LabPage {
     on: Callback<Msg>,
     on_command: Callback<PageCommand>,
     on_here: Callback<()>,
+    on_question: Callback<Question>,
     on_want: Callback<AttrValue>,
     on_request: Callback<Request>,
     callbacks: Callbacks,
@@ -107,6 +111,9 @@ pub struct LabPage {
     frame_ms: Option<f64>,
     /// What is to come into view once the page is drawn, by its id.
     wanted: Option<&'static str>,
+    /// What is to get the keyboard once it is drawn, by a selector.
+    focus: Option<String>,
+    _scrolls: EventListener,
     _keys: [EventListener; 3],
     _taps: EventListener,
 }
@@ -127,7 +134,7 @@ pub enum PageMsg {
     Side(Request),
     /// The tab *Check* asks something.
     Check(check::PageCommand),
-    /// The tab of many runs asks something.
+    /// The view of many runs asks something.
     Many(PageCommand),
     /// What is shown for real is to stand in the address.
     Real(AttrValue),
@@ -137,14 +144,22 @@ pub enum PageMsg {
     Told(Option<Told>),
     /// A saved run is to be opened.
     Open(String),
-    /// The lesson is wanted, at its section “The code”.
-    ReadCode,
+    /// A question of the list on *Check* is pressed.
+    Ask(Question),
+    /// The lesson is wanted, at its top or at a place.
+    Read(Option<lesson::Wanted>),
+    /// The window has scrolled.
+    Scrolled,
     /// Something happens in *Fix it* or *Prove it*.
     Fix(fixing::FixMsg),
     /// The second step of *Play* is wanted, from *For real*.
     BreakAfterReal,
-    /// Another tab is wanted.
+    /// A tab of the row is pressed.
     Choose(Tab),
+    /// A button leads on to a tab.
+    Onward(Tab),
+    /// The switch of *Play* is pressed.
+    Switch(Tab),
     /// A tab that was on its way is here.
     Here,
     /// A key asks something.
@@ -183,21 +198,23 @@ impl Component for LabPage {
         let mut address = Address::new(lab.card.slug, embed.clone());
         address.measured(many);
         address.shown(real);
+        let (link, guide) = (ctx.link().clone(), Guide::new(lab.0, embed.is_some()));
         let mut page = LabPage {
             address,
             controls: Controls::here(*lab),
             first_steps: FirstSteps::here(*lab),
             pending: Pending::default(),
-            guide: Guide::new(lab.0),
             overlay: guide::Overlay::default(),
             runs: runs::Runs::default(),
-            steps: steps::Steps::default(),
+            steps: steps::Steps::new(&guide.progress, !ctx.props().link.is_empty()),
+            guide,
             fixing: fixing::Fixing::default(),
             show: Show::new(session.as_ref().ok()),
             session,
             on,
             on_command: ctx.link().callback(PageMsg::Many),
             on_here: ctx.link().callback(|()| PageMsg::Here),
+            on_question: ctx.link().callback(PageMsg::Ask),
             on_want: ctx.link().callback(PageMsg::Real),
             on_request: ctx.link().callback(PageMsg::Side),
             callbacks,
@@ -206,6 +223,10 @@ impl Component for LabPage {
             frame: None,
             frame_ms: None,
             wanted: None,
+            focus: None,
+            _scrolls: EventListener::new(&browser::window(), "scroll", move |_| {
+                link.send_message(PageMsg::Scrolled)
+            }),
             _keys: keyboard::listen(&ctx.link().callback(PageMsg::Key)),
             _taps: double_tap::listen(),
         };
@@ -264,6 +285,7 @@ impl Component for LabPage {
                 session.note_typed(text);
                 self.renew(ctx);
             }
+            PageMsg::Scrolled => return self.scrolled(ctx),
             PageMsg::Here => {}
             PageMsg::Help(is_helping) => self.help(is_helping),
             PageMsg::LoadControls => self.load_controls(ctx),
@@ -305,6 +327,10 @@ impl Component for LabPage {
         if let Some(id) = self.wanted.take() {
             browser::scroll_to(id);
         }
+        if let Some(selector) = self.focus.take_if(|it| browser::find(it).is_some()) {
+            browser::focus_in_place(&selector);
+        }
+        lesson::show_wanted();
     }
 }
 
@@ -324,6 +350,10 @@ impl LabPage {
             PageMsg::Do(Msg::Guide(Ask::CopyLink)) => {
                 ctx.link().send_message(PageMsg::Share(Wanted::Link))
             }
+            PageMsg::Do(Msg::Guide(Ask::Tab(tab))) | PageMsg::Onward(tab) => {
+                self.choose(ctx, tab);
+                self.focus = Some(["#", &tab.id()].concat());
+            }
             PageMsg::Do(msg) => self.apply(ctx, msg),
             PageMsg::Key(intent) => {
                 match self.guide.key(intent).or_else(|| intent.msg(session.has_ended())) {
@@ -334,9 +364,14 @@ impl LabPage {
             PageMsg::Story(command) => self.tell(ctx, command),
             PageMsg::Side(request) => self.grant_side(ctx, request),
             PageMsg::Choose(tab) => self.choose(ctx, tab),
+            PageMsg::Switch(tab) => {
+                self.choose(ctx, tab);
+                self.focus = Some(".reality-switch [aria-pressed=true]".to_owned());
+            }
+            PageMsg::Ask(question) => self.ask_from_list(ctx, question),
             PageMsg::Fix(msg) => self.fix(ctx, msg),
             PageMsg::BreakAfterReal => self.break_after_real(ctx),
-            PageMsg::ReadCode => self.read_code(ctx, lesson::Wanted::Section(code::ID)),
+            PageMsg::Read(place) => self.read_lesson(ctx, place),
             PageMsg::Check(command) => {
                 self.grant(command);
                 self.renew(ctx);
@@ -414,6 +449,12 @@ impl LabPage {
     /// Reads the session anew, and arranges for all that follows from a change.
     fn renew(&mut self, ctx: &Context<Self>) {
         self.show.tab = guided::tab_of(&self.guide, self.show.tab);
+        if self.show.tab != Tab::Learn {
+            (self.show.has_lesson, self.address.is_reading) = (false, false);
+        }
+        if self.show.tab.in_row() == Tab::Check {
+            self.show.check_view = self.show.tab;
+        }
         let of_controls = self.controls.map(|controls| controls.prepare);
         if let Some(prepare) = of_controls.or(self.first_steps.map(|first| first.prepare)) {
             prepare(self);

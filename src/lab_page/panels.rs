@@ -1,11 +1,10 @@
-//! The tabs with a life of their own: *Check*, *Many runs*, *For real*, and the lesson.
+//! The views with a life of their own: model checking, many runs, and *For real*.
 
 use super::{LabPage, PageMsg};
 use crate::session::Session;
 use crate::tabs::check::{CHECK, CheckProps};
 use crate::tabs::many::{MANY, ManyProps};
 use crate::tabs::real::RealTab;
-use crate::ui::still::Part;
 use crate::ui::tab_row::Tab;
 use lab_kit::view::lazy::later;
 use widgets::tag;
@@ -14,20 +13,16 @@ use yew::prelude::*;
 
 impl LabPage {
     /// What a tab does goes on behind another, so its panel is hidden and not taken away.
-    pub(super) fn panels(&self, ctx: &Context<Self>, session: &Session) -> [Tag; 4] {
+    pub(super) fn panels(&self, ctx: &Context<Self>, session: &Session) -> [Tag; 3] {
         let contents = self.controls.map(|controls| (controls.panels)(self, ctx, session));
-        let [check, many, real, lesson] = contents.unwrap_or_default();
+        let [check, many, real] = contents.unwrap_or_default();
         let panel = |tab: Tab, class: &'static str, shown: Option<Html>| {
-            let tried = self.guide.tried_in(tab.key());
-            tag!(div, class: class, hidden: tab != self.show.tab)
-                .child(tag!(p, class: "tried", hidden: tried.is_none()).text(tried))
-                .maybe(shown)
+            tag!(div, class: class, hidden: tab != self.show.tab).maybe(shown)
         };
         [
             panel(Tab::Check, "check-panel", check),
             panel(Tab::Many, "many-panel", many),
             panel(Tab::Real, "wide-panel", real),
-            panel(Tab::Lesson, "wide-panel", lesson),
         ]
     }
 
@@ -36,13 +31,9 @@ impl LabPage {
         &self,
         ctx: &Context<Self>,
         session: &Session,
-    ) -> [Option<Html>; 4] {
+    ) -> [Option<Html>; 3] {
         let (lab, chosen) = (ctx.props().lab, self.show.tab);
-        let check = lab.card.check.map(|_| {
-            let next = self.next_lab(ctx).filter(|_| self.next_step().is_none());
-            let onward = next.map(|next| Html::from(tag!(div, class: "onward-bar").child(next)));
-            html! { <>{self.check_panel(ctx, session)}{onward}</> }
-        });
+        let check = lab.card.check.map(|_| self.check_panel(ctx, session));
         let real = (lab.real)().map(|_| {
             let (wanted, on_want) = (self.address.real().to_owned(), self.on_want.clone());
             let onward = lab.steps().map(|_| {
@@ -51,10 +42,10 @@ impl LabPage {
                     .text("Next: break it, in the simulation →");
                 Html::from(tag!(div, class: "onward-bar").child(button))
             });
-            html! { <><RealTab {lab} is_shown={chosen == Tab::Real} {wanted} {on_want} />{onward}</> }
+            let switch = self.switch(ctx).filter(|_| chosen == Tab::Real).map(Html::from).unwrap_or_default();
+            html! { <>{switch}<RealTab {lab} is_shown={chosen == Tab::Real} {wanted} {on_want} />{onward}</> }
         });
-        let lesson = (chosen == Tab::Lesson).then(|| self.still(Part::Lesson(lab)));
-        [check, Some(self.many_panel(ctx, session)), real, lesson]
+        [check, Some(self.many_panel(ctx, session)), real]
     }
 
     fn check_panel(&self, ctx: &Context<Self>, session: &Session) -> Html {
@@ -77,6 +68,7 @@ impl LabPage {
             has_own_run: self.has_own_run(),
             asked: self.runs.asked.clone(),
             on_command: ctx.link().callback(PageMsg::Check),
+            on_question: self.on_question.clone(),
             on: self.on.clone(),
         })
     }
@@ -87,7 +79,7 @@ impl LabPage {
             lab: ctx.props().lab,
             is_shown,
             has_own_run: self.has_own_run(),
-            tried: self.guide.tried_in(Tab::Many.key()),
+            own_presses: self.show.many_presses,
             system: if is_shown { self.system(ctx).into() } else { Html::default() },
             user_actions: recipe.inputs.len(),
             fault_rates: recipe.fault_rates,
@@ -95,6 +87,7 @@ impl LabPage {
             text: self.address.many().to_owned(),
             asked: self.show.many_asked.clone(),
             on_command: self.on_command.clone(),
+            on_question: self.on_question.clone(),
             on: self.on.clone(),
         })
     }

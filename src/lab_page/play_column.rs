@@ -8,10 +8,7 @@ use crate::player::seed::Seed;
 use crate::player::transport::choice_of_speed;
 use crate::session::Session;
 use crate::share::Wanted;
-use crate::shell::route::Route;
-use crate::tabs::code::has_code;
 use crate::ui::still::Part;
-use labs::roles;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -28,9 +25,9 @@ pub(super) fn fold(
 }
 
 impl LabPage {
-    /// The controls of a free run. A lab's own column comes before all of them, and after a line of *Try this*.
+    /// The controls of a free run. A lab's own column comes first, unless the guide leads the run.
     pub(super) fn play_controls(&self, ctx: &Context<Self>, session: &Session) -> Vec<Html> {
-        let (lab, reading) = (ctx.props().lab, &self.show.reading);
+        let reading = &self.show.reading;
         let log = Part::Log(reading.lines.clone(), reading.playhead.step);
         // These two would change a counterexample, and not the user's run.
         let own = tag!(div, hidden: self.behind_counterexample().is_some())
@@ -42,7 +39,7 @@ impl LabPage {
             .child(fold("log", "Log", None, false).child(self.still(log)));
         let mut parts = self.steps_column(ctx, session);
         parts.push(folds.into());
-        parts.extend((has_code(lab) || lab.steps().is_some()).then(|| self.foot(ctx).into()));
+        parts.push(self.foot(ctx).into());
         if let Some(own) = self.own_side(ctx, session) {
             // The column keeps its place among the parts, and so its state, when the line is left.
             let is_led = self.guide.mode() != Mode::Free;
@@ -119,23 +116,5 @@ impl LabPage {
         let (hint, is_violated) = laws::overall_verdict(rows);
         let fold = fold("invariants", laws::title(rows), Some(hint), is_violated);
         fold.child(self.laws())
-    }
-
-    /// The links to the lab's code, and to the next lab on the path.
-    fn foot(&self, ctx: &Context<Self>) -> Tag {
-        let read = tag!(button, class: "place")
-            .clicked(ctx.link().callback(|_| PageMsg::ReadCode))
-            .text("Read the code");
-        let read = if has_code(ctx.props().lab) { read } else { tag!(span) };
-        tag!(div, class: "read-code").child(read).maybe(self.next_lab(ctx))
-    }
-
-    /// The link to the next lab on the path, which has the accent colour after the four steps.
-    pub(super) fn next_lab(&self, ctx: &Context<Self>) -> Option<Tag> {
-        let next = roles::after(ctx.props().lab.card.slug)?.card;
-        let name = next.title.split([':', ',']).next().unwrap_or_default();
-        let class = self.next_step().is_none().then_some("is-next");
-        let link = tag!(a, href: Route::lab(next.slug).write() + "?tab=play", class: class);
-        Some(link.text(["Next: ", name, " →"].concat()))
     }
 }

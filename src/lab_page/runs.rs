@@ -1,6 +1,6 @@
 //! Whose run is on the stage.
 //!
-//! *Play*, *Practice*, *Many runs* and a user's own search share one run. A story and a question of *Check* borrow
+//! *Play*, *Practice*, many runs and a user's own search share one run. A story and a question of *Check* borrow
 //! the stage for runs of their own. That run of *Play* waits meanwhile, and is back with the next of those tabs.
 //! So does a counterexample of *Prove it*, which plays on the tab *Play* itself.
 //! A run by hand waits in the same way on every tab that searches or measures. Its parameters stay on the stage.
@@ -88,20 +88,20 @@ impl LabPage {
         let has_text = self.session.as_ref().is_ok_and(|it| it.entry().input.document.is_some());
         match (tab, self.runs.inquiry) {
             _ if tab == self.show.tab => {}
-            (Tab::Story, _) => {
+            (Tab::Learn, _) => {
                 self.set_play_aside();
                 (self.runs.is_borrowed, self.runs.is_stand_in) = (false, false);
             }
             // A link that is still on its way keeps the stage.
             (Tab::Check, _) if is_arriving && self.is_play_on_stage() => self.open_form(),
             // The lab's questions are about other texts than the user's.
-            (Tab::Check, _) if has_text && self.has_own_run() => self.grant(PageCommand::OwnRun),
+            (Tab::Check, _) if has_text && self.has_own_run() => self.check_own_run(),
             (Tab::Check, Inquiry::Question(nth)) => self.ask(nth),
             (Tab::Check, Inquiry::Form) if !is_fresh => self.bring_play_back(),
             (Tab::Check, _) => self.ask(0),
             (Tab::Play | Tab::Practice | Tab::Many, _) => self.bring_play_back(),
-            (Tab::Real | Tab::Lesson, _) if self.runs.is_borrowed => self.bring_play_back(),
-            (Tab::Real | Tab::Lesson, _) => {}
+            (Tab::Real, _) if self.runs.is_borrowed => self.bring_play_back(),
+            (Tab::Real, _) => {}
         }
     }
 
@@ -120,16 +120,18 @@ impl LabPage {
         (self.runs.inquiry, self.runs.visit) = (Inquiry::Form, self.runs.visit + 1);
     }
 
+    /// Model-checks the run of *Play*.
+    pub(super) fn check_own_run(&mut self) {
+        self.bring_play_back();
+        self.put_stand_in();
+        self.search(From::Start);
+        self.borrow_stage(Inquiry::OwnRun);
+    }
+
     /// Does what the tab *Check* asks.
     pub(super) fn grant(&mut self, command: PageCommand) {
         match command {
             PageCommand::Question(nth) => self.ask(nth),
-            PageCommand::OwnRun => {
-                self.bring_play_back();
-                self.put_stand_in();
-                self.search(From::Start);
-                self.borrow_stage(Inquiry::OwnRun);
-            }
             PageCommand::Search(from) => {
                 self.take_over_stage();
                 self.runs.inquiry = Inquiry::Form;
@@ -215,6 +217,14 @@ impl LabPage {
         }
         (self.runs.inquiry, self.runs.visit) = (inquiry, self.runs.visit + 1);
         (self.runs.is_borrowed, self.runs.heading, self.runs.unknown_key) = (true, None, None);
+    }
+
+    /// Keeps the run of a link for *Play*, where its address shows the story or the lesson.
+    pub(super) fn set_arriving_run_aside(&mut self) {
+        if let Some(session) = self.session.as_mut().ok().filter(|it| it.journey().is_some()) {
+            session.frame(0.0, &|| true);
+        }
+        self.set_play_aside();
     }
 
     fn set_play_aside(&mut self) {

@@ -78,7 +78,8 @@ impl LabPage {
         let is_real = embed.is_none() && self.show.tab == Tab::Real;
         let (slug, real) =
             (card.slug.to_owned(), if is_real { self.address.real() } else { "" }.to_owned());
-        let tab = if embed.is_some() { "" } else { self.show.tab.in_address(&guide, &many, &real) };
+        let tab =
+            if embed.is_some() { "" } else { self.address.key_of(self.show.tab, &guide, &real) };
         let tab = tab.to_owned();
         let address = share::address(&Route::Lab {
             slug,

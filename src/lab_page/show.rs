@@ -29,7 +29,7 @@ pub(super) struct Show {
     pub playback: RefCell<Option<Playback>>,
     pub reading_ms: f64,
     pub buttons: Rc<Buttons>,
-    /// What *Break it* will do, in a lab with the three steps.
+    /// What *Break it* will do, in a lab with the steps.
     pub fault: String,
     /// Whether the buttons were arranged since the user did something.
     pub is_arranged: bool,
@@ -44,6 +44,10 @@ pub(super) struct Show {
     pub width: u32,
     pub is_still: bool,
     pub tab: Tab,
+    /// The view that the tab *Check* had last.
+    pub check_view: Tab,
+    /// Whether the lesson is drawn below the story.
+    pub has_lesson: bool,
     /// What is told below the stage, where the lab has something to tell, and of which stretch.
     pub story: Option<Rc<Story>>,
     pub look: Look,
@@ -52,6 +56,8 @@ pub(super) struct Show {
     pub laws: Rc<[LawInfo]>,
     /// The many runs that were asked for last.
     pub many_asked: Option<Rc<many::Asked>>,
+    /// Counts the presses on “Measure my run from Play”.
+    pub many_presses: u32,
     /// What became of the latest command to hand the run on.
     pub telling: Feedback,
     pub is_helping: bool,
@@ -77,11 +83,14 @@ impl Show {
             width: 0,
             is_still: browser::is_motion_reduced(),
             tab: Tab::Play,
+            check_view: Tab::Check,
+            has_lesson: false,
             story: None,
             look: Look::default(),
             below: 0,
             laws: session.map_or_else(Vec::new, |session| session.run().laws()).into(),
             many_asked: None,
+            many_presses: 0,
             telling: Feedback::default(),
             is_helping: false,
         }

@@ -4,7 +4,6 @@ use super::fixing::FixMsg;
 use super::play_column::fold;
 use super::steps::Step;
 use super::{LabPage, PageMsg};
-use crate::guide::Mode;
 use crate::panels::data::OwnData;
 use crate::panels::offers::event_list;
 use crate::player::timeline::{Timeline, by_steps, timeline};
@@ -26,7 +25,7 @@ impl LabPage {
     /// What a picture of so many CSS pixels is drawn for.
     fn scene(&self, now: Time, width: u32) -> Scene {
         let (is_still, callbacks) = (self.show.is_still, self.callbacks.clone());
-        Scene { now, width, is_thumb: false, is_still, callbacks }
+        Scene { now, width, is_still, callbacks }
     }
 
     /// The picture, and above it what the session has to say.
@@ -168,12 +167,11 @@ impl LabPage {
             .child(self.still(Part::Figures(reading.figures.clone())))
             .child(tag!(div, hidden: lab.input.intake.is_none()).child(data));
         let signs = tag!(div, class: "signs")
-            .child(legend(lab.signs, &scene))
+            .child(legend(lab.signs))
             .child(self.still(Part::Tones))
             .child(self.still(Part::Ghosts(self.show.ghosts.clone())));
         let has_data = awaited.is_some() || reading.data.is_some();
-        let is_led = is_task || matches!(self.guide.mode(), Mode::Try(_));
-        let is_open = self.show.tab != Tab::Play || has_data || is_led;
+        let is_open = self.show.tab != Tab::Play || has_data || is_task;
         let parts = tag!(div).child(signs).child(wide).child(panels);
         let fold = fold("details", "Charts, tools and metrics", None, is_open).child(parts);
         measured(ctx.link().callback(PageMsg::Below), fold.into())

@@ -30,6 +30,9 @@ pub enum Step {
 /// Their names in the page.
 const KEYS: [&str; 4] = ["use", "break", "fix", "prove"];
 
+/// The word of the learner's progress that ticks each.
+const WORDS: [&str; 4] = [progress::USED, progress::BROKEN, progress::FIXED, progress::FIXED];
+
 /// What the user has done with each step on this visit.
 #[derive(Default)]
 pub(super) struct Steps {
@@ -41,6 +44,14 @@ pub(super) struct Steps {
 }
 
 impl Steps {
+    /// A run that comes back with its link has taken the first step, if the learner ever has.
+    pub(super) fn new(progress: &Progress, has_run: bool) -> Steps {
+        Steps {
+            taken: [has_run && progress.has(progress::USED), false, false, false],
+            ..Steps::default()
+        }
+    }
+
     pub(super) fn open(&mut self, step: Step) {
         (self.opened[step as usize], self.heir) = (true, Some(step));
     }
@@ -56,10 +67,10 @@ impl Steps {
 
 impl LabPage {
     /// Ticks a step, and counts it towards the learner's path.
-    pub(super) fn tick(&mut self, ctx: &Context<Self>, step: Step) {
-        let lab = ctx.props().lab;
-        if lab.steps().is_some() && !std::mem::replace(&mut self.steps.taken[step as usize], true) {
-            Progress::of(lab.card.slug).note(lab.card.slug, progress::STEPS[step as usize]);
+    pub(super) fn tick(&mut self, step: Step) {
+        if self.session.as_ref().is_ok_and(|session| session.entry().steps().is_some()) {
+            self.steps.taken[step as usize] = true;
+            self.guide.progress.note(WORDS[step as usize]);
         }
     }
 
@@ -116,7 +127,7 @@ impl LabPage {
 
     /// Leads from *For real*, which was the first step, to the second.
     pub(super) fn break_after_real(&mut self, ctx: &Context<Self>) {
-        self.tick(ctx, Step::Use);
+        self.tick(Step::Use);
         self.keep_address();
         self.stage_for(Tab::Play);
         self.session.iter_mut().filter(|it| !it.is_by_hand()).for_each(Session::open_play);
@@ -175,8 +186,8 @@ impl LabPage {
         let title =
             ["Use it", "Break it", "Fix it", if is_measured { "Measure it" } else { "Prove it" }]
                 [nth];
-        let is_taken =
-            self.steps.taken[nth] || step == Step::Break && self.fixing.incident.is_some();
+        let is_taken = self.guide.progress.has(WORDS[nth])
+            || step == Step::Break && self.fixing.incident.is_some();
         let number = tag!(span, class: "step-number", "aria-hidden": "true").text(if is_taken {
             "✓"
         } else {

@@ -63,6 +63,11 @@ impl Buttons {
             offer.map(|action| (action, true)).or(last.map(|(action, _)| (action, false)));
     }
 
+    /// Takes the button of a repair away, until a run offers one.
+    pub fn forget_repair(&mut self) {
+        self.repair = None;
+    }
+
     /// Whether neither an ordinary action nor a repair is possible.
     pub fn is_stuck(&self) -> bool {
         self.ordinary.iter().flatten().chain(&self.repair).all(|(_, is_possible)| !is_possible)

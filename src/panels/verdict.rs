@@ -23,6 +23,9 @@ pub fn answer(report: &Report, has_choice: bool) -> [Tag; 3] {
         .text(report.headline.clone());
     let remark = match report.standing {
         Standing::Violated => Some(["Violated: “", &report.law, "”"].concat()),
+        Standing::Unfinished => Some(
+            "This system is too large for the search, so your choice is not judged.".to_owned(),
+        ),
         Standing::Tolerated if has_choice => {
             Some("This is right: no choice here ends the harm safely.".to_owned())
         }

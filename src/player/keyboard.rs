@@ -16,6 +16,10 @@ pub enum Intent {
     Step,
     /// One step back.
     Back,
+    /// The next stop of the story.
+    NextStop,
+    /// The stop before.
+    PreviousStop,
     /// The mark after.
     MarkAfter,
     /// The mark before.
@@ -47,10 +51,12 @@ pub struct Binding {
 }
 
 /// All keys.
-pub const BINDINGS: [Binding; 12] = [
+pub const BINDINGS: [Binding; 14] = [
     bind(" ", "Space", "play or pause", Intent::Toggle),
     bind("ArrowRight", "→", "one step", Intent::Step),
     bind("ArrowLeft", "←", "one step back", Intent::Back),
+    bind("PageDown", "Page Down", "to the next stop of the story", Intent::NextStop),
+    bind("PageUp", "Page Up", "to the previous stop", Intent::PreviousStop),
     bind(".", ".", "to the next mark on the timeline", Intent::MarkAfter),
     bind(",", ",", "to the previous mark", Intent::MarkBefore),
     bind("Home", "Home", "to the start", Intent::ToStart),
@@ -82,7 +88,7 @@ impl Intent {
             Intent::Break => Msg::Break,
             Intent::Reset => Msg::Reset,
             Intent::NewSeed => Msg::Reseed(browser::fresh_seed()),
-            Intent::Help => return None,
+            Intent::Help | Intent::NextStop | Intent::PreviousStop => return None,
         })
     }
 }
@@ -118,9 +124,26 @@ fn heard(event: &KeyboardEvent) -> Option<Intent> {
         return None;
     }
     let intent = BINDINGS.iter().find(|binding| binding.key == key)?.intent;
-    // Where no run is in sight, Space and Home scroll the page.
-    let is_in_sight = browser::find(".stage").is_some() && !is_replaced();
-    (intent == Intent::Help || is_in_sight).then_some(intent)
+    let is_at_top = || {
+        browser::find("#main").is_some_and(|main| {
+            main.get_bounding_client_rect().top() >= browser::head_height() - 1.0
+        })
+    };
+    let is_meant = match intent {
+        Intent::Help => true,
+        // A clicker sends these. After the last stop, and in the lesson, they scroll.
+        Intent::NextStop => {
+            is_at_top() && browser::find(".guide:is([data-kind=story], [data-kind=ask])").is_some()
+        }
+        Intent::PreviousStop => {
+            is_at_top()
+                && browser::find(".guide:is([data-kind=story], [data-kind=ask], [data-kind=end])")
+                    .is_some()
+        }
+        // Where no run is in sight, Space and Home scroll the page.
+        _ => browser::find(".stage:not([data-reading] *)").is_some() && !is_replaced(),
+    };
+    is_meant.then_some(intent)
 }
 
 /// Whether a lab's column shows a player of its own, in the place of the page's.
@@ -134,8 +157,11 @@ fn keeps(element: &Element, key: &str) -> bool {
     if matches!(element.closest("dialog[open]"), Ok(Some(_))) {
         return key != "?";
     }
-    // A lab's own column has an editor, with keys of its own.
-    if matches!(element.closest(".own-side"), Ok(Some(_))) {
+    // A lab's own column has an editor, and a lesson has figures, with keys of their own.
+    if matches!(element.closest(".own-side, .lesson"), Ok(Some(_))) {
+        return true;
+    }
+    if key == " " && matches!(element.closest("[data-kind=ask] button"), Ok(Some(_))) {
         return true;
     }
     let is_moving = matches!(key, "ArrowLeft" | "ArrowRight" | "Home");

@@ -6,6 +6,7 @@ use crate::gallery::Gallery;
 use crate::lab_page::{LAB_PAGE, LabPageProps};
 use crate::numbers::NUMBERS_PAGE;
 use crate::on_call::ON_CALL_PAGE;
+use crate::quiz::Round;
 use crate::shell::arrival::{Arrival, Needs};
 use crate::shell::browser;
 use crate::shell::head;
@@ -85,7 +86,7 @@ impl Component for App {
     fn view(&self, _ctx: &Context<Self>) -> Html {
         self.unshown.take().into_iter().for_each(browser::note_followed);
         let page = match (&self.route, lab_of(&self.route)) {
-            (Route::Gallery, _) => html! { <Gallery /> },
+            (Route::Gallery, _) => html! { <Gallery visit={self.visit} /> },
             (Route::Board(_), _) => self.list("Board", &BOARD_PAGE),
             (Route::Terms, _) => self.list("Terms", &TERMS_PAGE),
             (Route::Numbers, _) => self.list("Numbers", &NUMBERS_PAGE),
@@ -115,7 +116,9 @@ impl Component for App {
                     )
                 };
                 let needs = match &self.route {
-                    _ if crate::place::is_followed() => Needs::Controls,
+                    _ if crate::place::is_followed() || Round::in_lab(lab.card.slug).is_some() => {
+                        Needs::Controls
+                    }
                     route if route.is_stop() => Needs::Nothing,
                     route if route.opens_play() => Needs::FirstSteps,
                     _ => Needs::Controls,

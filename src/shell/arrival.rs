@@ -107,7 +107,7 @@ impl Arrival {
             return tag!(main, class: "embed", id: "main").child(question).child(stage).into();
         }
         let side = tag!(div, class: "side").child(tag!(p, class: "question").text(question));
-        let lab_page = tag!(div, class: "lab", "data-tab": "story")
+        let lab_page = tag!(div, class: "lab", "data-tab": "learn")
             .child(side)
             .child(tag!(div, class: "scenery").child(stage));
         let main = tag!(main, id: "main").child(lab_page);

@@ -47,6 +47,11 @@ pub fn go_to(fragment: &str) {
     let _ = window().location().set_hash(fragment);
 }
 
+/// The same, but *Back* skips the present page.
+pub fn go_instead(fragment: &str) {
+    let _ = window().location().replace(fragment);
+}
+
 /// Writes a fragment unless the address leads elsewhere already. The page learns of that a moment later,
 /// and must not undo the user’s navigation.
 fn write_fragment(
@@ -69,6 +74,11 @@ pub fn scroll_to(id: &str) {
     if let Some(element) = window().document().and_then(|document| document.get_element_by_id(id)) {
         element.scroll_into_view();
     }
+}
+
+/// How much of the window's top the masthead covers.
+pub fn head_height() -> f64 {
+    find("#app .masthead").map_or(0.0, |head| head.get_bounding_client_rect().bottom().max(0.0))
 }
 
 /// The first element that a selector names.
@@ -95,6 +105,15 @@ pub fn value_of(selector: &str) -> String {
 pub fn focus(selector: &str) {
     if let Some(element) = find(selector) {
         let _ = element.unchecked_into::<web_sys::HtmlElement>().focus();
+    }
+}
+
+/// The same without scrolling to it.
+pub fn focus_in_place(selector: &str) {
+    let options = web_sys::FocusOptions::new();
+    options.set_prevent_scroll(true);
+    if let Some(element) = find(selector) {
+        let _ = element.unchecked_into::<web_sys::HtmlElement>().focus_with_options(&options);
     }
 }
 

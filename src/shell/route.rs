@@ -33,7 +33,7 @@ pub enum Route {
         embed: Option<String>,
         /// What is measured over many runs of it; empty where nothing is.
         many: String,
-        /// What the lab's panel of the tab *For real* shows; empty where nothing is said of it.
+        /// What the lab's panel of *For real* shows; empty where nothing is said of it.
         real: String,
         /// What the guide shows, with its key: `story=3`, `task=blocked`, `question=crash`; empty where nothing is
         /// said of it. A task may follow another part: see [`with_task`].

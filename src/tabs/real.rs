@@ -1,4 +1,4 @@
-//! The tab *For real*: what a lab does with real threads. The panel is the lab's own; the page
+//! *For real*, in *Play*: what a lab does with real threads. The panel is the lab's own; the page
 //! tells it on what it stands, and spawns its workers.
 
 use crate::shell::browser;
@@ -26,7 +26,7 @@ const STARTED: &str = "faultline-companion";
 pub struct RealProps {
     /// The lab.
     pub lab: LabRef,
-    /// Whether it is the tab that is shown.
+    /// Whether it is the view that is shown.
     pub is_shown: bool,
     /// What the address says to the panel.
     pub wanted: AttrValue,
@@ -34,7 +34,7 @@ pub struct RealProps {
     pub on_want: Callback<AttrValue>,
 }
 
-/// The tab. From the first time that it is shown it lives as long as the page, so that what runs
+/// The view. From the first time that it is shown it lives as long as the page, so that what runs
 /// there goes on behind another tab; until then it costs nothing.
 pub struct RealTab {
     was_shown: bool,
@@ -42,7 +42,7 @@ pub struct RealTab {
     _started: EventListener,
 }
 
-/// What happens to the tab.
+/// What happens to the view.
 pub enum RealMsg {
     /// It has another width.
     Width(u32),

@@ -1,4 +1,4 @@
-//! The scope of a verdict, as *Check* and *Many runs* show it.
+//! The scope of a verdict, as *Check* shows it.
 
 use crate::session::Msg;
 use lab_kit::Entry;

@@ -38,7 +38,7 @@ pub enum Part {
     SearchedPresets(LabRef, Option<usize>),
     /// What this run is, or what the guide says of it; and whether the page is a frame.
     Guide(LabRef, Rc<guide::Shown>, bool),
-    /// Things to try, challenges, and a task about one of these laws.
+    /// Challenges, questions, and a task about one of these laws.
     Practice(LabRef, Rc<guide::Shown>, Rc<[LawRow]>),
     /// The buttons of the ordinary actions.
     Ordinary(LabRef, Rc<Buttons>),
@@ -116,7 +116,7 @@ pub fn draw(part: &Part, on: &Callback<Msg>) -> Html {
     match part {
         Part::Guide(lab, shown, is_embed) => guide::bar(*lab, shown, *is_embed, on),
         Part::Practice(lab, shown, laws) => guide::practice(*lab, shown, laws, on),
-        Part::Lesson(lab) => lesson(*lab),
+        Part::Lesson(lab) => lesson(*lab, on),
         _ => draw_panel(part, on),
     }
 }

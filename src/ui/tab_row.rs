@@ -1,40 +1,52 @@
-//! The modes of a lab, as a row of tabs.
+//! The four tabs of a lab.
 
 use crate::shell::route::{QUESTION, STORY, TASK};
 use crate::ui::hear::on_click;
-use crate::ui::words::truth;
+use crate::ui::words::{capital, truth};
 use web_sys::HtmlElement;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
-/// A mode of a lab.
+/// The key in an address of *Learn*, while its lesson is in sight.
+pub const LESSON: &str = "lesson";
+
+/// What a lab's page shows: one of the four tabs, or the second view of one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
-    /// A sentence and its picture.
-    Story,
-    /// The run with all its controls.
+    /// The story, and below it the lesson.
+    Learn,
+    /// The simulated run with all its controls.
     Play,
-    /// Things to try, and challenges.
-    Practice,
-    /// The search.
-    Check,
-    /// The same run under many seeds.
-    Many,
-    /// Real threads.
+    /// *Play* with real threads and sockets.
     Real,
-    /// The text.
-    Lesson,
+    /// Model checking.
+    Check,
+    /// *Check* by many runs.
+    Many,
+    /// Challenges, the code exercise, and the interview's questions.
+    Practice,
 }
 
 impl Tab {
-    /// In the order of the row.
-    pub const ALL: [Tab; 7] =
-        [Tab::Story, Tab::Play, Tab::Check, Tab::Many, Tab::Real, Tab::Practice, Tab::Lesson];
+    /// The four tabs, in the order of the way through a lab.
+    const ROW: [Tab; 4] = [Tab::Learn, Tab::Play, Tab::Check, Tab::Practice];
 
-    /// The tab with this key.
+    /// The tab with this key in an address.
     pub fn of(key: &str) -> Option<Tab> {
-        Tab::ALL.into_iter().find(|tab| tab.key() == key)
+        match key {
+            "story" | LESSON => Some(Tab::Learn),
+            _ => Tab::ROW.into_iter().chain([Tab::Real, Tab::Many]).find(|tab| tab.key() == key),
+        }
+    }
+
+    /// The tab of the row that it belongs to.
+    pub fn in_row(self) -> Tab {
+        match self {
+            Tab::Real => Tab::Play,
+            Tab::Many => Tab::Check,
+            tab => tab,
+        }
     }
 
     /// The tab of an address that names none, by its parts on the guide, on many runs and on what is real.
@@ -44,7 +56,7 @@ impl Tab {
             () if !many.is_empty() => Tab::Many,
             () if guide.starts_with(QUESTION) => Tab::Check,
             () if guide.starts_with(TASK) => Tab::Practice,
-            () if guide.strip_prefix(STORY).is_some_and(|stop| stop != "off") => Tab::Story,
+            () if guide.strip_prefix(STORY).is_some_and(|stop| stop != "off") => Tab::Learn,
             () => Tab::Play,
         }
     }
@@ -56,67 +68,58 @@ impl Tab {
 
     /// Whether the picture of the run stands on it.
     pub fn has_stage(self) -> bool {
-        matches!(self, Tab::Story | Tab::Play | Tab::Check | Tab::Practice)
+        matches!(self, Tab::Learn | Tab::Play | Tab::Check | Tab::Practice)
     }
 
-    /// Its name among the tabs.
+    /// Its name in an address.
     pub fn key(self) -> &'static str {
         match self {
-            Tab::Story => "story",
+            Tab::Learn => "learn",
             Tab::Play => "play",
-            Tab::Practice => "practice",
+            Tab::Real => "real",
             Tab::Check => "check",
             Tab::Many => "many",
-            Tab::Real => "real",
-            Tab::Lesson => "lesson",
+            Tab::Practice => "practice",
         }
     }
 
-    /// The id of its element in the page.
-    pub fn id(self) -> &'static str {
-        match self {
-            Tab::Story => "tab-story",
-            Tab::Play => "tab-play",
-            Tab::Practice => "tab-practice",
-            Tab::Check => "tab-check",
-            Tab::Many => "tab-many",
-            Tab::Real => "tab-real",
-            Tab::Lesson => "tab-lesson",
-        }
-    }
-
-    /// Its words on the page.
-    pub fn label(self) -> &'static str {
-        match self {
-            Tab::Story => "Story",
-            Tab::Play => "Play",
-            Tab::Practice => "Practice",
-            Tab::Check => "Check",
-            Tab::Many => "Many runs",
-            Tab::Real => "For real",
-            Tab::Lesson => "Lesson",
-        }
+    /// The id of its element in the row.
+    pub fn id(self) -> String {
+        ["tab-", self.in_row().key()].concat()
     }
 }
 
 /// Tabs as the ARIA practices describe them: one is in the tab order, arrows go along the row.
 /// `on_choose` hears which one is wanted. Their panel has the id `tab-panel`.
-pub fn tabs(tabs: Vec<Tab>, chosen: Tab, on_choose: &Callback<Tab>) -> Tag {
+pub fn tabs(shown: Tab, on_choose: &Callback<Tab>) -> Tag {
+    let chosen = shown.in_row();
     let tab = |tab: &Tab| {
         let is_chosen = *tab == chosen;
         tag!(button, role: "tab", id: tab.id(), "aria-selected": truth(is_chosen),
             "aria-controls": "tab-panel", tabindex: if is_chosen { "0" } else { "-1" })
         .key(tab.key())
         .clicked(on_click(on_choose, *tab))
-        .text(tab.label())
+        .text(capital(tab.key()))
     };
     tag!(div, class: "tabs", role: "tablist", "aria-label": "Modes")
-        .children(tabs.iter().map(tab))
-        .pressed(along(tabs, chosen, on_choose.clone()))
+        .children(Tab::ROW.iter().map(tab))
+        .pressed(along(chosen, on_choose.clone()))
+}
+
+/// The switch at the top of *Play*, in a lab that also runs for real.
+pub fn reality_switch(shown: Tab, on_switch: &Callback<Tab>) -> Tag {
+    let button = |(tab, label): (Tab, &'static str)| {
+        tag!(button, "aria-pressed": truth(tab == shown))
+            .clicked(on_click(on_switch, tab))
+            .text(label)
+    };
+    tag!(div, class: "reality-switch", role: "group", "aria-label": "How it runs")
+        .children([(Tab::Play, "Simulated"), (Tab::Real, "For real")].map(button))
 }
 
 /// Goes along the row by its keys, and takes the focus with it.
-fn along(tabs: Vec<Tab>, chosen: Tab, on_choose: Callback<Tab>) -> Callback<KeyboardEvent> {
+fn along(chosen: Tab, on_choose: Callback<Tab>) -> Callback<KeyboardEvent> {
+    let tabs = Tab::ROW;
     let here = tabs.iter().position(|tab| *tab == chosen).unwrap_or(0);
     Callback::from(move |event: KeyboardEvent| {
         let to = match event.key().as_str() {

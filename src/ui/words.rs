@@ -50,6 +50,11 @@ pub fn with_units_joined(text: &str) -> String {
     Vec::from_iter(words_with_units(text).into_iter().map(|it| it.replace(' ', "\u{a0}"))).join(" ")
 }
 
+/// A lab's title up to its colon or comma.
+pub fn short_title(title: &str) -> &str {
+    title.split([':', ',']).next().unwrap_or_default()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -15,8 +15,8 @@ pub fn plan() -> Tag {
     let days = (1..).zip(DAYS).map(|(number, of)| day(number, of));
     tag!(div, class: "plan")
         .child(lead(
-            "In each lab, follow the story and solve a challenge. Then \
-             answer its interview card aloud. A day ends with a design problem: you draw a system, and a \
+            "In each lab, follow the story, and prove a fix in Play. Then \
+             answer its interview question aloud. A day ends with a design problem: you draw a system, and a \
              simulation judges it. On the last day you are on call.",
         ))
         .child(summary)
@@ -66,15 +66,13 @@ fn summary(steps: &[Step]) -> Tag {
         .maybe(next)
         .child(tag!(a, class: "button", href: Route::Cards.write()).text("All interview cards"))
         .child(
-            tag!(label)
-                .text(format!("{done} of {all} stories and design problems done"))
-                .child(bar),
+            tag!(label).text(format!("{done} of {all} labs and design problems done")).child(bar),
         )
 }
 
 fn day(number: u32, day: &'static Day) -> Tag {
     let is_done = Step::all(day).all(Step::is_done);
-    let stories = day.labs.iter().filter_map(|slug| labs::listed(slug)).map(|lab| card(lab, false));
+    let stories = day.labs.iter().filter_map(|slug| labs::listed(slug)).map(card);
     let cards = stories.chain(day.problems.iter().map(problem));
     let head = tag!(h2)
         .child(tag!(small).text(format!("Day {number} ")))

@@ -75,7 +75,7 @@ async fn bring(lab: &'static Listing) -> Result<&'static Entry, String> {
     lab.load(|_| ()).await.map_err(|why| missing(lab, why))
 }
 
-/// What a lab's workers do: for its tab *For real*, or else for its own column.
+/// What a lab's workers do: for *For real*, or else for its own column.
 async fn bring_work(lab: &'static Listing) -> Result<Option<Work>, String> {
     let entry = bring(lab).await?;
     let work = match ((entry.real)(), (entry.side_work)()) {

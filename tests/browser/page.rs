@@ -111,11 +111,8 @@ async fn the_gallery_leads_to_every_lab() {
     go("#/").await;
     until("the gallery", || find(".gallery h1").is_some()).await;
     for entry in labs::entries() {
-        let card = |query| find(&format!("a.card[href='#/lab/{}{query}']", entry.card.slug));
-        assert!(card("").or_else(|| card("?tab=play")).is_some());
+        assert!(find(&format!("a.card[href='#/lab/{}']", entry.card.slug)).is_some());
     }
-    // A stage below the fold is not played.
-    find(".start .thumb").expect("a small stage").scroll_into_view();
     until("a live stage", || find(".start .drag-handle").is_some()).await;
 }
 
@@ -130,10 +127,15 @@ async fn every_lab_opens_with_a_picture_and_plays_by_itself() {
         assert!(document().title().contains(entry.card.title));
         let icon = find("link[rel=icon]").and_then(|icon| icon.get_attribute("href"));
         assert!(icon.is_some_and(|icon| icon.starts_with("data:image/svg+xml")));
-        assert_eq!(find("#tab-real").is_some(), (entry.real)().is_some(), "{}", entry.card.slug);
+        assert_eq!(
+            find(".reality-switch").is_some(),
+            (entry.real)().is_some(),
+            "{}",
+            entry.card.slug
+        );
         if (entry.real)().is_some() {
             assert!(find(".real > *").is_none(), "a panel that nobody has asked for");
-            click("#tab-real");
+            click(".reality-switch > :last-child");
             until("the panel", || find(".real > *").is_some()).await;
         }
     }

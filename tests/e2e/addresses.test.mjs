@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { boxOf } from "./support/chromium.mjs";
-import { SLUG, openLab, preset, tab } from "./support/lab.mjs";
+import { SLUG, isOn, openLab, preset, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -53,25 +53,25 @@ test("a mistyped lab suggests the nearest, and what sticks to the link is ignore
 
 test("the address keeps the tab, with the stop of the story or with the run", async () => {
   const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
-  const chosen = (name) => page.getByRole("tab", { name, selected: true }).waitFor();
-  await openLab(page, site, "story=3", "two-phase-commit");
-  const addresses = [
-    ["Lesson", /\?tab=lesson&story=3$/],
-    ["For real", /\?tab=real&story=3$/],
-    ["Story", /\?story=3$/],
-    ["Many runs", /\?(tab=many|many=question:[a-z-]+)$/],
-    ["Check", /\?question=[a-z-]+$/],
-    ["Practice", /\?tab=practice&.*seed=/],
-    ["Play", /\?(?!tab).*seed=/],
-  ];
-  for (const [name, address] of addresses) {
+  const keeps = async (name, address) => {
     await tab(page, name);
     await page.waitForURL(address);
     await page.reload();
-    await chosen(name);
-  }
+    await isOn(page, name);
+  };
+  await openLab(page, site, "story=3", "two-phase-commit");
+  await keeps("Lesson", /\?tab=lesson&story=3$/);
+  await keeps("Learn", /\?story=3$/);
+  await keeps("Check", /\?question=[a-z-]+$/);
+  await keeps("Practice", /\?tab=practice&.*seed=/);
+  await keeps("Play", /\?(?!tab).*seed=/);
+  await keeps("For real", /\?tab=real&.*seed=/);
+  await page.goto(`${site}#/lab/two-phase-commit?tab=real&story=3`);
+  await isOn(page, "For real");
+  await keeps("Learn", /\?story=3$/);
+  await keeps("Many runs", /\?many=question:[a-z-]+$/);
   await page.goto(`${site}#/lab/failover?tab=real`);
-  await chosen("Story");
+  await isOn(page, "Learn");
   assert.deepEqual(complaints, []);
   await close();
 });

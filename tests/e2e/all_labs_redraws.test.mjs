@@ -46,7 +46,7 @@ async function walk(steps) {
 async function pressAtRandom([seed, count]) {
   let state = seed;
   const random = (below) => (state = (state * 48271) % 2147483647) % below;
-  const LEAVES = /save|copy|share|compare|read the code|check|prove|paste|file|export|board/i;
+  const LEAVES = /save|copy|share|compare|read the code|read why|the lesson|for real|check|prove|paste|file|export|board/i;
   let pressed = 0;
   for (; pressed < count; pressed += 1) {
     const all = document.querySelectorAll(":is(.side, .transport, .space-time-bar, .stage) button:enabled");

@@ -4,9 +4,10 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { loadAnew, started } from "./support/chromium.mjs";
-import { SLUG } from "./support/lab.mjs";
+import { SLUG, isOn, tab } from "./support/lab.mjs";
 import { answer } from "./support/searches.mjs";
 import { newTab } from "./support/tabs.mjs";
+import { loaded } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const RUN = "shards=4&keys=1000&seed=7";
@@ -15,7 +16,7 @@ const PAGES = [
   ["the gallery", "#/", ".gallery"],
   ["a lab", `#/lab/${SLUG}?${RUN}`, ".stage .fit svg"],
   ["a story", "#/lab/two-phase-commit?story=5", ".guide[data-look]"],
-  ["its end", "#/lab/two-phase-commit?story=end", ".guide ol"],
+  ["its end", "#/lab/two-phase-commit?story=end", ".guide[data-kind=end]"],
   ["a task in a frame", "#/lab/two-phase-commit?embed&task=impatient", ".events"],
   ["a comparison", `#/compare/${SLUG}?${BOTH}`, ".compare-side svg"],
   ["a frame", `#/lab/${SLUG}?embed&${RUN}`, ".stage .fit svg"],
@@ -40,6 +41,11 @@ for (const colorScheme of ["light", "dark"]) {
         assert.deepEqual(await violations(page), [], name);
         assert.equal(await overflow(page), 0, `${name} is wider than the screen`);
       }
+      await loadAnew(page, site, "#/lab/chat?story=3");
+      await page.getByRole("button", { name: "Next", exact: true }).press("Enter");
+      await page.locator(".guide[data-kind=ask] .choices").waitFor();
+      assert.deepEqual(await violations(page), [], "the story's question");
+      assert.equal(await overflow(page), 0, "the story's question is wider than the screen");
       await close();
     });
   }
@@ -49,16 +55,18 @@ test("axe finds nothing in the tabs of a lab, in its sheets, and in the report o
   const { page, close } = await newTab();
   await page.goto(`${site}#/lab/${SLUG}?strategy=modulo&shards=3&keys=100&seed=1`);
   await started(page);
-  for (const tab of ["Lesson", "Practice", "Many runs", "Check"]) {
-    await page.getByRole("tab", { name: tab }).click();
-    assert.deepEqual(await violations(page), [], tab);
+  for (const name of ["Lesson", "Practice", "Many runs", "Model checking"]) {
+    await tab(page, name);
+    await isOn(page, name);
+    await loaded(page);
+    assert.deepEqual(await violations(page), [], name);
   }
   // The answer moves the buttons below it when it comes.
   await answer(page);
   await page.getByRole("button", { name: "Check my run from Play" }).click();
   await page.locator(".check-report").waitFor();
   assert.deepEqual(await violations(page), [], "the report");
-  await page.getByRole("tab", { name: "Many runs" }).click();
+  await tab(page, "Many runs");
   await page.locator(".many summary", { hasText: "Your own experiment" }).press("Enter");
   await page.getByLabel("The parameter to sweep").selectOption({ label: "Strategy" });
   await page.locator("#many-runs").fill("0");

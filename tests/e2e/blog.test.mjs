@@ -5,6 +5,7 @@ import { test } from "node:test";
 
 import { smallTexts, violations } from "./support/axe.mjs";
 import { started } from "./support/chromium.mjs";
+import { step as shownStep } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -81,13 +82,20 @@ test("by offset a post in between doubles a row, and by cursor it does not", asy
 });
 
 test("a request is delivered by the keyboard, a crashed shard's page is waited for", async () => {
-  // With motion, a run that waits would play each action at once.
+  // Without motion, an action jumps to its result, and the run waits there.
   const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, CALM);
   await press(page, "Read the home timeline of Eve");
+  await status(page).filter({ hasText: "✓ complete" }).waitFor();
+  // Back to the step in which the requests have just left.
+  await page.locator("h1").click();
+  for (let back = await shownStep(page); back > 1; back -= 1) {
+    await page.keyboard.press("ArrowLeft");
+  }
+  await page.locator(".transport .step", { hasText: /step 1$/ }).waitFor();
   const messages = page.locator(".stage .message .press");
+  await messages.first().waitFor();
   const count = await messages.count();
-  assert.ok(count > 0);
   await messages.first().focus();
   await page.keyboard.press("Enter");
   const drop = page.locator(".stage .pick").getByRole("button", { name: "Drop" });

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { openLab } from "./support/lab.mjs";
+import { openLab, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
 
 /**
- * The panel of the tab For real.
+ * The panel of For real.
  * @param {import("node:test").TestContext} t
  * @param {() => void} [prepare] runs in the page before its scripts
  */
@@ -16,7 +16,7 @@ async function real(prepare) {
   const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   if (prepare) await page.addInitScript(prepare);
   await openLab(page, process.env.FAULTLINE_URL, "seed=1", "cache-strategies");
-  await page.getByRole("tab", { name: "For real" }).press("Enter");
+  await tab(page, "For real");
   return { page, complaints, panel: page.locator(".caching-real") };
 }
 

@@ -42,7 +42,7 @@ test("another question is one press away, takes the focus, and has an address", 
   await openLab(page, site, "tab=check");
   await answer(page);
   await press(page, SECOND.text);
-  await asks(page, SECOND.text);
+  await page.locator(".check .question:focus", { hasText: SECOND.text }).waitFor();
   assert.equal(await page.locator(":focus").innerText(), SECOND.text);
   const said = await answer(page);
   await page.waitForURL(`**?question=${SECOND.key}`);
@@ -68,7 +68,7 @@ test("a changed run is offered as a question, and waits in Play while other tabs
   await press(page, OWN);
   await page.locator(".check-report .answer", { hasText: /^(Yes|No)/ }).waitFor();
   assert.match(await page.locator(".check-report .scope").innerText(), /strategy: jump/i);
-  for (const name of ["Story", "Lesson", "Play"]) {
+  for (const name of ["Learn", "Lesson", "Play"]) {
     await tab(page, name);
   }
   await page.waitForURL(/strategy=jump/);
@@ -83,7 +83,7 @@ test("the story's run comes along only by Play on from here", async () => {
   await tab(page, "Play");
   await page.waitForURL(/seed=/);
   assert.equal(link(page).get("strategy"), null);
-  await tab(page, "Story");
+  await tab(page, "Learn");
   await press(page, "Play on from here");
   await page.waitForURL(/strategy=modulo/);
   await close();

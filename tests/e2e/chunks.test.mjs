@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 
 import { WITH_WORKER, hold, launch, open, started } from "./support/chromium.mjs";
-import { cardOf, fromMenu } from "./support/front_page.mjs";
-import { SLUG, openLab } from "./support/lab.mjs";
+import { cardOf } from "./support/front_page.mjs";
+import { SLUG, openLab, tab } from "./support/lab.mjs";
 import { answer } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 
@@ -53,7 +53,7 @@ function chunksAskedBy(page) {
 
 const card = (page, slug) => page.locator(`.gallery ${cardOf(slug)}`);
 
-test("every card has a picture without its lab, which is loaded under the pointer", async () => {
+test("every card has a picture without its lab", async () => {
   const { page, complaints, close } = await open(browser);
   const asked = chunksAskedBy(page);
   await page.goto(`${site}#/`);
@@ -66,9 +66,6 @@ test("every card has a picture without its lab, which is loaded under the pointe
     await picture.evaluate((image) => image.decode());
   }
   assert.deepEqual(slugs.filter((slug) => asked.has(own(slug))), [SLUG]);
-  // The visit of each lab but the prototypes plays its own card.
-  await card(page, slugs.at(-1)).hover();
-  await card(page, slugs.at(-1)).locator(".live svg").first().waitFor();
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -105,7 +102,7 @@ for (const [slug, panel, result, part] of [
     const { page, complaints, close } = await open(browser);
     const asked = chunksAskedBy(page);
     await page.goto(`${site}#/lab/${slug}`);
-    await page.getByRole("tab", { name: "For real" }).click();
+    await tab(page, "For real");
     await page.locator(panel).getByText(result).first().waitFor();
     assert.ok(!asked.has(tables));
     const request = page.context().waitForEvent("request", (it) => it.url().endsWith(tables));
@@ -124,7 +121,7 @@ test("the pages for an interview come on demand, and all cards come without thei
   await page.goto(`${site}#/`);
   await page.locator(".start .live svg").first().waitFor();
   assert.ok(!asked.has(own("page-ways")));
-  await fromMenu(page, "Interview");
+  await page.getByRole("link", { name: "Prepare for an interview" }).click();
   await page.getByRole("link", { name: "All interview cards" }).click();
   await page.locator(".interview-cards article").nth(slugs.length - 1).waitFor();
   assert.deepEqual(slugs.filter((slug) => asked.has(own(slug))), [SLUG]);
@@ -155,7 +152,7 @@ test("a story goes from stop to stop without the controls, and another tab opens
   await page.keyboard.press("ArrowRight");
   await page.waitForURL(/story=3$/);
   const loading = page.getByRole("status").filter({ hasText: "Loading the rest of this page" });
-  await page.getByRole("tab", { name: "Lesson" }).click();
+  await page.getByRole("button", { name: "Read the lesson" }).click();
   await loading.waitFor();
   await page.getByRole("button", { name: /^Next/ }).click();
   await page.waitForURL(/story=4$/);
@@ -197,7 +194,7 @@ test("controls that do not come say so beside the story, and come when they are 
   await page.waitForURL(/story=2$/);
   await page.unroute(`**/${file}`);
   await why.getByRole("button", { name: "Try again" }).click();
-  await page.getByRole("tab", { name: "Lesson" }).click();
+  await tab(page, "Lesson");
   await page.locator("#app .lesson").waitFor();
   assert.equal(await why.count(), 0);
   await close();
@@ -217,12 +214,12 @@ test("a link to a run that is followed before the controls are here opens with t
   await close();
 });
 
-test("a tab that does not come says so in place, and comes when it is asked for again", async () => {
+test("a view that does not come says so in place, and comes when it is asked for again", async () => {
   const { page, close } = await open(browser);
   const file = own("page-many");
   await page.route(`**/${file}`, (route) => route.abort());
   await openLab(page, site, FRAGILE);
-  await page.getByRole("tab", { name: "Many runs" }).click();
+  await tab(page, "Many runs");
   const why = page.getByRole("alert").filter({ hasText: "This part of the page could not be loaded" });
   await why.waitFor();
   await page.unroute(`**/${file}`);

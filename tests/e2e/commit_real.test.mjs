@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { boxOf, fresh, launch, open, started } from "./support/chromium.mjs";
+import { tab } from "./support/lab.mjs";
 import { hasWorkers, until } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -23,7 +24,7 @@ const button = (page, name) => panel(page).getByRole("button", { name, exact: tr
 async function openPanel(page) {
   await page.goto(`${site}#/lab/two-phase-commit?story=off`);
   await started(page);
-  await page.getByRole("tab", { name: "For real" }).press("Enter");
+  await tab(page, "For real");
   await panel(page).waitFor();
 }
 

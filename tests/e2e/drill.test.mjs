@@ -3,13 +3,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { openLab } from "./support/lab.mjs";
+import { openLab, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 test("workers get their weights' shares, take at least the model's time, and can be stopped", async () => {
   const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, process.env.FAULTLINE_URL, "seed=1", "load-balancing");
-  await page.getByRole("tab", { name: "For real" }).press("Enter");
+  await tab(page, "For real");
   const panel = page.locator(".drill");
   assert.equal(await panel.getByLabel("Requests").inputValue(), "150");
   await panel.getByLabel("Requests").fill("1000");

@@ -4,20 +4,22 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { boxOf, started } from "./support/chromium.mjs";
+import { tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 
 async function openLesson(options, slug = "index-pages") {
-  const tab = await newTab(options);
-  await tab.page.goto(`${site}#/lab/${slug}?tab=play`);
-  await started(tab.page);
-  await tab.page.getByRole("tab", { name: "Lesson" }).click();
-  await tab.page.waitForURL(/tab=lesson/);
-  const example = tab.page.locator("#app .example").first();
+  const opened = await newTab(options);
+  const { page } = opened;
+  await page.goto(`${site}#/lab/${slug}?tab=play`);
+  await started(page);
+  await tab(page, "Lesson");
+  await page.waitForURL(/tab=lesson/);
+  const example = page.locator("#app .example").first();
   await example.locator(".figure-picture").scrollIntoViewIfNeeded();
   await example.locator("svg.picture").waitFor();
-  return { ...tab, example };
+  return { ...opened, example };
 }
 
 const atRest = (example, step) => example.locator(`.figure[data-step="${step}"]:not([data-moving])`).waitFor({ state: "attached" });
@@ -109,7 +111,7 @@ test("in print, each figure is a still with its steps", async () => {
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   await atRest(example, await example.locator(".steps > li").count());
-  const figures = page.locator("#app .figure");
+  const figures = page.locator("#app .lesson .figure");
   assert.equal(await figures.locator(".fit > * > svg.picture, .fit > svg.picture").count(), await figures.count());
   assert.equal(await figures.locator(":is(button, input):visible").count(), 0);
   await close();

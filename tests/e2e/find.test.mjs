@@ -22,7 +22,7 @@ test("the search ranks titles first, forgives a typing mistake, and finds terms 
     await page.locator(".found").waitFor({ state: "attached" });
     return links(page.locator(`.found-${kind} a`));
   };
-  assert.equal((await found("CAP", "labs"))[0], "#/lab/replicated-store?tab=play");
+  assert.equal((await found("CAP", "labs"))[0], "#/lab/replicated-store");
   assert.ok((await found("deadlock", "labs")).includes("#/lab/blocking-queue?story=6"));
   assert.deepEqual(await found("consistant hashing", "labs"), ["#/lab/hash-ring"]);
   await page.getByRole("status").filter({ hasText: "similar spelling" }).waitFor();

@@ -1,7 +1,7 @@
 // `cargo xtask bench page`: the time from following a link to a lab's first picture, and until the lab is
 // playable, with an empty cache on a slow line. Playable means that the app draws the story and its buttons lead from
-// stop to stop; the other controls follow. A second visit opens Play, as a card does, and ends when its first button
-// works. It measures the labs whose slugs are given, or else all.
+// stop to stop; the other controls follow. A second visit opens Play, as a shortcut does, and ends when its first
+// button works. It measures the labs whose slugs are given, or else all.
 import { cases } from "./support/benchmark.mjs";
 import { WITH_WORKER, launch, open, started } from "./support/chromium.mjs";
 

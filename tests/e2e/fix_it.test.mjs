@@ -45,7 +45,7 @@ test("a fix survives the run and fails the proof, and the counterexample leads b
   await choice(page, RIGHT.text).click();
   await prove(page, RIGHT.explanation);
   assert.match(await page.locator(".verdict-bounds").innerText(), /^For .* with up to .*pause/);
-  assert.equal(await progress(page), "used broken fixed proved");
+  assert.equal(await progress(page), "used broken fixed");
   assert.deepEqual(complaints, []);
   await close();
 });

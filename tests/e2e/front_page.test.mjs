@@ -1,17 +1,18 @@
-// The path: the front page numbers the prototypes and counts those that are done, and a story's end leads on.
+// The path: the front page numbers the prototypes and counts the labs that are done, and a lab's end leads on.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { boxOf, started } from "./support/chromium.mjs";
-import { PROTOTYPES } from "./support/front_page.mjs";
-import { openLab, slugs } from "./support/lab.mjs";
+import { PROTOTYPES, cardOf } from "./support/front_page.mjs";
+import { openLab, slugs, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const SCREENS = [{ width: 1280, height: 800 }, { width: 390, height: 844 }];
 
 const link = (page, name) => page.getByRole("link", { name, exact: true });
+const counted = (page, done) => page.getByText(new RegExp(`^${done} of ${slugs().length} done$`));
 
 async function front(viewport, progress = {}) {
   const opened = await newTab({ reducedMotion: "reduce", viewport });
@@ -39,12 +40,11 @@ async function smallestLabel(image) {
 async function assertReadable(sketches, count) {
   await sketches.nth(count - 1).waitFor();
   for (const sketch of await sketches.all()) {
-    await sketch.hover({ force: true });
+    await sketch.scrollIntoViewIfNeeded();
     await sketch.evaluate((image) => image.decode());
     const size = await sketch.evaluate(smallestLabel);
     assert.ok(size >= 11, `${await sketch.getAttribute("src")} has labels of ${size} px`);
   }
-  assert.equal(await sketches.page().locator("a.card:has(.sketch) .live").count(), 0);
 }
 
 for (const viewport of SCREENS) {
@@ -54,7 +54,7 @@ for (const viewport of SCREENS) {
     await assertInSight(page.getByText(`8 prototypes; ${further} more labs follow.`));
     assert.equal(await page.locator(".chapter a.card").count(), further);
     assert.equal(await page.locator(".chapter:not(:has(a.card))").count(), 0);
-    assert.equal(await link(page, "Continue").count(), 0);
+    assert.equal(await link(page, /^Continue: /).count(), 0);
     for (const [nth, slug] of PROTOTYPES.entries()) {
       const card = page.getByRole("link", { name: new RegExp(`^${nth + 1} [A-Z]`) });
       assert.equal(await card.getAttribute("href"), `#/lab/${slug}`);
@@ -75,55 +75,56 @@ for (const viewport of SCREENS) {
     assert.deepEqual(complaints, []);
   });
 
-  test(`a prototype's sketch can be read, under the pointer and in a search, ${viewport.width} pixels wide`, async () => {
+  test(`each card's sketch can be read, on the front page and in a search, ${viewport.width} pixels wide`, async () => {
     const { page, complaints } = await front(viewport);
-    await assertReadable(page.locator(".sketch:visible"), PROTOTYPES.length - 1);
+    await assertReadable(page.locator(".sketch:visible"), slugs().length - 1);
     await page.getByLabel("Search the labs").fill("consistent hashing");
     await assertReadable(page.locator(".found .sketch"), 1);
     assert.deepEqual(complaints, []);
   });
 
-  test(`a returning visitor continues with the first prototype that does not count, ${viewport.width} pixels wide`, async () => {
+  test(`a returning visitor continues with the first prototype that is not done, ${viewport.width} pixels wide`, async () => {
     const { page, complaints } = await front(viewport, {
       "hash-ring": "story task-even",
-      snowflake: "used broken proved",
-      "two-phase-commit": "used broken",
-      chat: "story",
+      snowflake: "used broken fixed",
+      "two-phase-commit": "watched used broken",
+      chat: "used broken proved",
       saga: "story",
     });
-    await assertInSight(page.getByText("3 of 8 done"));
-    await assertInSight(link(page, "Continue"));
+    await assertInSight(counted(page, 4));
+    await assertInSight(link(page, /^Continue: /));
     await assertInSight(page.locator(".drag-handle"));
     const ticked = await page.locator(".featured a.card", { hasText: "✓" }).evaluateAll((all) => all.map((card) => card.hash));
     assert.deepEqual(ticked, ["#/lab/hash-ring", "#/lab/snowflake", "#/lab/chat"]);
     assert.deepEqual(await violations(page), []);
-    await link(page, "Continue").click();
-    await page.getByRole("tab", { name: "Play", selected: true }).waitFor();
+    await link(page, /^Continue: /).click();
+    await page.getByRole("tab", { name: "Learn", selected: true }).waitFor();
     assert.match(page.url(), /#\/lab\/two-phase-commit/);
     assert.deepEqual(complaints, []);
   });
 
-  test(`the end of a story counts, and leads to the next prototype, ${viewport.width} pixels wide`, async () => {
+  test(`a story leads to Play and only begins its lab, and Practice leads to the next prototype, ${viewport.width} pixels wide`, async () => {
     const { page, complaints } = await newTab({ reducedMotion: "reduce", viewport });
     await openLab(page, site, "story=end", "blocking-queue");
-    const next = page.getByRole("link", { name: /^Next: Threads/ });
-    await assertInSight(next);
-    await next.click();
+    await assertInSight(page.getByRole("button", { name: "Next: Play" }));
+    await tab(page, "Practice");
+    await link(page, /^Next lab: Threads/).click();
     await page.getByRole("heading", { level: 1, name: /^Threads/ }).waitFor();
     await page.locator(".brand").click();
-    await page.getByText("1 of 8 done").waitFor();
+    await counted(page, 0).waitFor();
+    await page.locator(cardOf("blocking-queue"), { hasText: "Begun" }).waitFor();
     assert.deepEqual(complaints, []);
   });
 }
 
 test("after the prototypes, the tile, Continue and Next all lead to the other labs", async () => {
-  const { page } = await front(SCREENS[0], Object.fromEntries(PROTOTYPES.map((slug) => [slug, "story"])));
-  await page.getByText("8 of 8 done").waitFor();
+  const { page } = await front(SCREENS[0], Object.fromEntries(PROTOTYPES.map((slug) => [slug, "fixed"])));
+  await counted(page, PROTOTYPES.length).waitFor();
   const first = page.locator(".chapter a.card").first();
   const address = await first.getAttribute("href");
-  assert.equal(await link(page, "Continue").getAttribute("href"), address);
+  assert.equal(await link(page, /^Continue: /).getAttribute("href"), address);
   await page.getByRole("link", { name: /^\d+ more labs$/ }).click();
   await assertInSight(first);
-  await openLab(page, site, "story=end", PROTOTYPES.at(-1));
-  assert.equal(await page.getByRole("link", { name: /^Next: / }).getAttribute("href"), address.split("?")[0]);
+  await openLab(page, site, "tab=practice", PROTOTYPES.at(-1));
+  assert.equal(await link(page, /^Next lab: /).getAttribute("href"), address);
 });

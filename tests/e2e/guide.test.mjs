@@ -1,4 +1,4 @@
-// Stories, things to try, challenges, tasks and the path, as a learner and a teacher use them.
+// Stories, challenges, tasks and the path, as a learner and a teacher use them.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -17,6 +17,12 @@ const says = (page, hasText) => page.locator(".guide", { hasText }).waitFor();
 const judge = (...args) => spawnSync(process.env.FAULTLINE_PROGRAM, ["judge", ...args], { encoding: "utf8" });
 const released = (file) =>
   readFileSync(new URL(`../../crates/cli/tests/released/d4c6b59/${file}`, import.meta.url), "utf8");
+
+async function openChallenge(page) {
+  await openLab(page, site, "tab=practice", LAB);
+  await press(page, /^Challenge 1:/);
+  await says(page, "Guess first");
+}
 
 async function stepUntil(page, words) {
   let told = "";
@@ -39,73 +45,38 @@ test("a story plays to its stop, is a link, plays on, is left for Play, and is r
   await page.getByRole("button", { name: "Break it" }).click();
   await page.waitForURL(/cues=/);
   assert.doesNotMatch(page.url(), /story/);
-  await tab(page, "Story");
+  await tab(page, "Learn");
   await page.waitForURL(/\?story=[4-7]$/);
   assert.deepEqual(complaints, []);
   await close();
 });
 
-test("the end of a story leads to the proof and to the interview card, and the lesson prints alone", async () => {
+test("the lesson prints without the story above it, and with its folds open", async () => {
   const { page, close } = await newTab(STILL);
   await openLab(page, site, "story=end", LAB);
-  await press(page, "Prove it");
-  await page.locator(".check .answer", { hasText: /^Not .+, it can happen\./ }).waitFor();
-  await tab(page, "Story");
-  await press(page, "Read the interview card");
-  await page.locator("#interview:focus").waitFor();
-  const { y } = await boxOf(page.getByRole("heading", { name: "In an interview" }));
-  assert.ok(y > 56 && y < 200, `${y}`);
+  await tab(page, "Lesson");
+  await page.locator(".lesson-text").waitFor();
   await page.emulateMedia({ media: "print" });
-  assert.equal(await page.locator("button:visible, input:visible, details:not(.lesson *)").filter({ visible: true }).count(), 0);
-  assert.ok(await page.locator("#interview details p").last().evaluate((answer) => answer.checkVisibility()));
+  assert.equal(await page.locator(".stage, button, input, details:not(.lesson *)").filter({ visible: true }).count(), 0);
+  assert.ok(await page.locator(".exercise details p").first().evaluate((answer) => answer.checkVisibility()));
   await close();
 });
 
-test("Prove it asks the question that proves the right system, also where that is not the first", async () => {
+test("in a frame, the end of a story leads to a challenge", async () => {
   const { page, close } = await newTab(STILL);
-  await openLab(page, site, "story=end", "one-seat");
-  await says(page, "With fencing tokens on reads and writes, can a seat be sold twice?");
-  await press(page, "Prove it");
-  await page.waitForURL(/question=tokens/);
+  await openLab(page, site, "embed&story=end", LAB);
+  await press(page, "Try a challenge");
+  await says(page, "Does a timeout abort the order?");
   await close();
 });
 
-test("in a run that plays by itself, Break it says what protected the system, and offers to remove that", async () => {
+test("in a run that plays by itself, Break it says what protected the system, offers to remove that, and says in full why a law broke", async () => {
   const { page, close } = await newTab(STILL);
   await openLab(page, site, "order-every=250&refusals=0&seed=4&tab=play", LAB);
   await page.getByRole("button", { name: "Break it" }).click();
   await says(page, "No property is violated.");
   await page.locator(".guide button.plain").click();
-  await says(page, "”: violated.");
-  await close();
-});
-
-test("a line of Try this is ticked off once it was seen, a search once it has a result", async () => {
-  const { page, close } = await newTab(STILL);
-  await openLab(page, site, "", LAB);
-  await tab(page, "Practice");
-  await press(page, "Try 1: A lost vote");
-  await says(page, /Try this · 1 of \d ✓/);
-  await tab(page, "Practice");
-  await page.locator(".practice li", { hasText: "A vote that is not on disk" }).first().click();
-  await page.locator(".tried:visible").waitFor();
-  const ticks = () => page.evaluate(() => Object.values(localStorage).join().match(/try-/g).length);
-  assert.equal(await ticks(), 1);
-  await press(page, "Check from the start");
-  await page.locator(".check-report").waitFor();
-  await page.reload();
-  await tab(page, "Practice");
-  await page.locator(".practice li").first().waitFor();
-  assert.equal(await page.locator('.practice [aria-label$=", done"]').count(), 2);
-  await close();
-});
-
-test("a line of Try this says in full why a law broke", async () => {
-  const { page, close } = await newTab(STILL);
-  await openLab(page, site, "", LAB);
-  await tab(page, "Practice");
-  await press(page, /^Try 4:/);
-  const note = page.locator(".guide-note", { hasText: "”: violated." });
+  const note = page.locator(".guide[data-look] .guide-note", { hasText: "”: violated." });
   const [seen, whole] = await note.evaluate((it) => [it.clientHeight, it.scrollHeight]);
   assert.ok(seen > 36 && seen === whole, `${seen} of ${whole} pixels, where two lines have 36`);
   await close();
@@ -113,8 +84,7 @@ test("a line of Try this says in full why a law broke", async () => {
 
 test("a task whose run has ended gets no verdict before Judge", async () => {
   const { page, close } = await newTab(STILL);
-  await openLab(page, site, "story=end", LAB);
-  await press(page, "Try a challenge");
+  await openChallenge(page);
   await press(page, "Yes");
   await press(page, "Start the challenge");
   await page.getByLabel("Speed").selectOption("1000×");
@@ -126,8 +96,7 @@ test("a task whose run has ended gets no verdict before Judge", async () => {
 
 test("a challenge is guessed, solved, and counted on the path", async () => {
   const { page, complaints, close } = await newTab(STILL);
-  await openLab(page, site, "story=end", LAB);
-  await press(page, "Try a challenge");
+  await openChallenge(page);
   assert.equal(await page.locator(".actions:visible").count(), 0);
   await press(page, "Yes");
   await says(page, "You guessed yes. The run says no.");
@@ -143,7 +112,7 @@ test("a challenge is guessed, solved, and counted on the path", async () => {
   await says(page, "Solved.");
   await page.locator(".brand").click();
   const line = page.locator(`a.card[href="#/lab/${LAB}"] small`);
-  assert.match(await line.textContent(), /^✓.*1 solved$/);
+  assert.equal(await line.textContent(), "Begun · 1 solved");
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -168,12 +137,13 @@ test("progress that a release has stored is shown", async () => {
   const { page, close } = await newTab(STILL);
   await page.addInitScript((stored) => Object.assign(localStorage, stored), JSON.parse(released("progress.json")));
   await page.goto(site);
-  assert.match(await page.locator('.cards a[href="#/lab/failover?tab=play"] small').textContent(), /^✓.*1 solved$/);
+  assert.match(await page.locator('.cards a[href="#/lab/failover"] small').textContent(), /^✓.*1 solved$/);
+  // Practice does not list that challenge, which repeats Fix it. So a listed one gets a word of the same form.
+  await page.evaluate(() => void (localStorage["faultline.progress.failover"] += " task-two-leaders"));
   await openLab(page, site, "story=off", "failover");
   await page.getByRole("tab", { name: "Practice" }).click();
-  for (const done of ["Challenge 1: Lose a write, done", "Try 2: Split votes, done"]) {
-    await page.locator(".practice").getByLabel(done).waitFor();
-  }
+  await page.locator(".practice-lead", { hasText: "This lab is done" }).waitFor();
+  await page.locator(".practice").getByLabel("Challenge 1: Two leaders, done").waitFor();
   await close();
 });
 

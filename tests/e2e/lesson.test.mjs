@@ -14,28 +14,10 @@ async function openLesson(page, slug) {
   await started(page);
 }
 
-test("a picture is drawn when it comes into sight, moves no text, and leads to its stop", async () => {
-  const { page, complaints, close } = await newTab();
-  await openLesson(page, "saga");
-  const last = page.locator("#app .lesson figure").last();
-  await page.locator("#app .lesson figure svg.picture").first().waitFor();
-  assert.equal(await last.locator("svg").count(), 0);
-  const height = async () => (await boxOf(page.locator("#app .lesson"))).height;
-  const undrawn = await height();
-  await last.scrollIntoViewIfNeeded();
-  await last.getByText("Half done for ever").waitFor();
-  assert.equal(await height(), undrawn);
-  await last.getByRole("link", { name: "Watch stop 6 of the story" }).click();
-  await page.getByRole("tab", { name: "Story", selected: true }).waitFor();
-  await page.locator(".guide h2", { hasText: /6 of \d/ }).waitFor();
-  assert.deepEqual(complaints, []);
-  await close();
-});
-
 test("the contents lead to each section, and answers and notes on the model are folded", async () => {
   const { page, complaints, close } = await newTab();
   await openLesson(page, "cdn");
-  const contents = page.getByRole("navigation", { name: "Contents" }).getByRole("button");
+  const contents = page.getByRole("navigation", { name: "Contents" }).getByRole("listitem").getByRole("button");
   await contents.first().waitFor();
   const titles = await page.locator(".lesson h2").allTextContents();
   assert.deepEqual(titles.slice(0, 5), ["The problem", "How it works", "The code", "What goes wrong", "Choosing"]);
@@ -63,7 +45,7 @@ test("the contents lead to each section, and answers and notes on the model are 
 test("a sequence diagram has the numbers of the steps, and leads to its run", async () => {
   const { page, complaints, close } = await newTab();
   await openLesson(page, "two-phase-commit");
-  const diagram = page.getByRole("img", { name: /^Sequence diagram/ }).locator("svg:visible");
+  const diagram = page.locator(".lesson").getByRole("img", { name: /^Sequence diagram/ }).locator("svg:visible");
   await diagram.waitFor();
   const steps = await page.locator(".example", { hasText: "Phase one: prepare" }).getByRole("listitem").count();
   assert.deepEqual(await diagram.locator(".number").allTextContents(), Array.from({ length: steps }, (_, at) => `${at + 1}`));
@@ -74,18 +56,14 @@ test("a sequence diagram has the numbers of the steps, and leads to its run", as
   await close();
 });
 
-test("on a dark phone a picture has a name, fits, and takes no focus", async () => {
+test("on a dark phone a figure fits, and axe finds nothing in the lesson", async () => {
   const { page, close } = await newTab({ viewport: { width: 390, height: 844 }, colorScheme: "dark" });
   await openLesson(page, "bloom-filter");
-  const picture = page.locator("#app .lesson").getByRole("img", { name: /^A Bloom filter is a bit array/ });
+  const picture = page.locator("#app .lesson .figure-picture").first();
   await picture.scrollIntoViewIfNeeded();
   await picture.locator("svg.picture").waitFor();
   const { x, width } = await boxOf(picture.locator("svg.picture"));
-  assert.ok(width >= 340 && x >= 0 && x + width <= 390, `${x}, ${width}`);
-  const focused = await picture
-    .locator("input, button, [tabindex]")
-    .evaluateAll((all) => all.map((it) => (it.focus(), document.activeElement === it)));
-  assert.ok(focused.length > 0 && !focused.includes(true), `${focused}`);
+  assert.ok(x >= 0 && x + width <= 390, `${x}, ${width}`);
   assert.deepEqual(await violations(page, ".lesson"), []);
   await close();
 });

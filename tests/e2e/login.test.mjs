@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
+import { tab } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const KEY = "a-made-up-key-of-more-than-32-bytes";
@@ -31,7 +32,7 @@ function token(claims, alg = "HS256") {
 async function openPanel(page) {
   await page.goto(`${site}#/lab/login?story=off`);
   await started(page);
-  await page.getByRole("tab", { name: "For real" }).press("Enter");
+  await tab(page, "For real");
   await panel(page).waitFor();
 }
 

@@ -1,4 +1,4 @@
-// The tab Many runs of the built site: a lab's questions, an own experiment, and what is taken away.
+// Many runs on the tab Check of the built site: a lab's questions, an own experiment, and what is taken away.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 import { violations } from "./support/axe.mjs";
 import { boxOf, started } from "./support/chromium.mjs";
 import { answer, done, openMany, openQuestion, run, unfold, word } from "./support/experiments.mjs";
-import { SLUG, tab } from "./support/lab.mjs";
+import { SLUG, isOn, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { hasWorkers } from "./support/waits.mjs";
 
@@ -29,7 +29,7 @@ async function command(...options) {
 // What the command line gives for the same plan.
 const sweep = (page, ...options) => command("--from", page.url(), "--csv", "-", ...options);
 // By the keyboard, because an answer that comes moves the buttons below it.
-const other = (page, name) => page.locator(".many .other-questions").getByRole("button", { name }).press("Enter");
+const other = (page, name) => page.locator(".many .other-questions > :last-child").getByRole("button", { name }).press("Enter");
 
 test("a question has the answer and the files that the command line gives", async () => {
   const { page, complaints, close } = await newTab();
@@ -152,7 +152,7 @@ test("a turned parameter gives a curve, a point of it a distribution, and the ad
   await page.reload();
   await started(page);
   assert.equal(await page.getByLabel("The parameter to sweep").inputValue(), "Shards");
-  assert.equal(await page.getByRole("tab", { name: "Many runs" }).getAttribute("aria-selected"), "true");
+  await isOn(page, "Many runs");
   await run(page);
   await done(page);
   assert.match(await question.innerText(), /^How does “Lookups answered”/);

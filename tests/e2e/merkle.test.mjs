@@ -3,13 +3,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { openLab } from "./support/lab.mjs";
+import { openLab, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 test("two CSV files are compared, whatever their order and encoding", async () => {
   const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, process.env.FAULTLINE_URL, "seed=1", "merkle");
-  await page.getByRole("tab", { name: "For real" }).click();
+  await tab(page, "For real");
   const panel = page.locator(".two-files");
   const load = (side, text, encoding) =>
     panel.getByLabel(`Choose file ${side}`).setInputFiles({ name: `${side}.csv`, mimeType: "", buffer: Buffer.from(text, encoding) });

@@ -306,12 +306,15 @@ test("the tab Check searches the user's script, and a teacher makes a task of it
   await Promise.all([close(), learner.close()]);
 });
 
-test("on a phone the story's end leads to the editor, which comes before the picture", async () => {
+test("on a phone the story's end leads to the editor, and an exercise has it before the picture", async () => {
   const { page, complaints, close } = await newTab({ ...STILL, viewport: { width: 390, height: 844 } });
   // On a slow line, the sequence diagram arrives after the page has scrolled to it.
   const release = await hold(page, /board.own.protocol/);
   await openLab(page, site, "story=end", LAB);
-  await press(page, "Write a script");
+  await press(page, "Next: Play →");
+  await field(page).waitFor();
+  await tab(page, "Practice");
+  await press(page, /^Challenge 1:/);
   await shows(page, OPENING);
   await assertInSight(page, ".script-task");
   await assertInSight(page, "script-editor");

@@ -1,7 +1,7 @@
-// Takes the pictures that stand in the repository, of the page as it is: each lab's still and link preview, the ring and
-// the briefs of the ways in, the animation of the README, and the pictures of the docs. `cargo xtask pictures` builds
-// the site, serves it and runs this. Arguments choose among the animation, `PICTURES` and the cards by the start of their
-// paths, as in `docs/` or `static/cards/saga`.
+// Takes the pictures that stand in the repository, of the page as it is: each lab's link preview, the ring and the
+// briefs of the ways in, the animation of the README, and the pictures of the docs. `cargo xtask pictures` builds the
+// site, serves it and runs this. Arguments choose among them by the start of their paths, as in `docs/`,
+// `static/cards` or `static/previews/saga`.
 import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
@@ -108,8 +108,8 @@ async function chat(page) {
   }
 }
 
-// Covers the window with a card's picture, and for a preview with its words beside it.
-function enlarge(card, hasWords) {
+// Covers the window with a card's sketch, and its words beside it.
+function enlarge(card) {
   const part = (text, cssText) => Object.assign(document.createElement("div"), { textContent: text, style: cssText });
   const cover = part("", "position: fixed; inset: 0; z-index: 9; display: flex; background: var(--sheet)");
   const words = part("", "flex: none; width: 372px; padding: 44px 32px; background: var(--paper); line-height: 1.25");
@@ -119,44 +119,30 @@ function enlarge(card, hasWords) {
     part(card.querySelector(":scope > span").firstChild.textContent, "color: var(--soft); font-size: 23px"),
   );
   const picture = card.querySelector(".thumb").cloneNode(true);
-  picture.style = "flex: 1; aspect-ratio: auto; border: 0; border-radius: 0";
   // A sketch is drawn up to its edges.
-  picture.style.margin = picture.querySelector(".sketch") ? "48px" : "0";
+  picture.style = "flex: 1; aspect-ratio: auto; margin: 48px; border: 0; border-radius: 0";
+  picture.querySelector(".sketch").style.padding = "0";
   cover.id = "cover";
-  cover.append(...(hasWords ? [words, picture] : [picture]));
+  cover.append(words, picture);
   document.body.append(cover);
 }
 
-// Each card as it stands under the pointer when motion is reduced. A card with a sketch needs no still.
-async function cards(colorScheme) {
-  const { page, close } = await open(browser, { colorScheme, reducedMotion: "reduce" });
+// The preview of each lab is made of its card.
+async function previews() {
+  const { page, close } = await open(browser, { viewport: PREVIEW.viewport, colorScheme: "light", reducedMotion: "reduce" });
   const session = await page.context().newCDPSession(page);
   await page.goto(process.env.FAULTLINE_URL);
   await page.locator(".cards").first().waitFor();
   for (const card of await page.locator(".gallery a.card").all()) {
-    const slug = (await card.getAttribute("href")).split(/[/?]/)[2];
-    if (!isWanted({ path: `static/cards/${slug}` })) {
+    const path = `static/previews/${(await card.getAttribute("href")).split(/[/?]/)[2]}.jpg`;
+    if (!isWanted({ path })) {
       continue;
     }
-    // The front page hides this picture of the ring, which a search shows.
-    await card.locator(".thumb").evaluate((thumb) => void (thumb.style.display = "block"));
-    const hasSketch = (await card.locator(".sketch").count()) > 0;
-    const take = async (path, viewport, format, hasWords) => {
-      await page.setViewportSize(viewport);
-      await card.hover();
-      await card.locator(hasSketch ? ".sketch" : ".live svg").first().waitFor();
-      await card.evaluate(enlarge, hasWords);
-      await page.locator("#cover .sketch").evaluateAll((all) => Promise.all(all.map((image) => image.decode())));
-      const { data } = await session.send("Page.captureScreenshot", { format, quality: 70 });
-      writeFileSync(new URL(path, root), data, "base64");
-      await page.locator("#cover").evaluate((cover) => cover.remove());
-    };
-    if (!hasSketch) {
-      await take(`static/cards/${slug}-${colorScheme}.webp`, { width: 700, height: 520 }, "webp", false);
-    }
-    if (colorScheme === "light") {
-      await take(`static/previews/${slug}.jpg`, PREVIEW.viewport, "jpeg", true);
-    }
+    await card.evaluate(enlarge);
+    await page.locator("#cover .sketch").evaluate((image) => image.decode());
+    const { data } = await session.send("Page.captureScreenshot", { format: "jpeg", quality: PREVIEW.quality });
+    writeFileSync(new URL(path, root), data, "base64");
+    await page.locator("#cover").evaluate((cover) => cover.remove());
   }
   await close();
 }
@@ -221,12 +207,11 @@ try {
     writeFileSync(new URL("docs/playground.gif", root), await animation(browser, process.env.FAULTLINE_URL));
     checkSize("docs/playground.gif", 1_000_000);
   }
-  for (const colorScheme of ["light", "dark"]) {
-    if (wanted.length === 0) {
-      await waysIn(colorScheme);
-    }
-    await cards(colorScheme);
+  if (isWanted({ path: "static/cards/" })) {
+    await waysIn("light");
+    await waysIn("dark");
   }
+  await previews();
   if (isWanted({ path: "static/previews/on-call" })) {
     await outages();
   }

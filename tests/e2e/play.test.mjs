@@ -60,7 +60,7 @@ function controlsOutsideThePicture() {
   return [seen.filter(isOnFirstScreen).length, seen.length];
 }
 
-// Seven tabs, the player, the presets, two steps, four folds and the links.
+// Four tabs, the switch to For real, the player, the presets, two steps, four folds and the links.
 test("the first screen of Play has at most 23 controls beside the picture and the ordinary actions", async (t) => {
   const { page, close } = await newTab(STILL);
   await keepFolds(page);

@@ -5,6 +5,7 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { started } from "./support/chromium.mjs";
+import { tab } from "./support/lab.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { hasWorkers, until } from "./support/waits.mjs";
@@ -18,7 +19,7 @@ const sheet = (page, name) => panel(page).locator(".queue-thread", { hasText: na
 async function openPanel(page, where) {
   await page.goto(`${where}#/lab/blocking-queue?story=off`);
   await started(page);
-  await page.getByRole("tab", { name: "For real" }).press("Enter");
+  await tab(page, "For real");
   await panel(page).waitFor();
 }
 

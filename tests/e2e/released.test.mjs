@@ -7,6 +7,7 @@ import { inflateRawSync } from "node:zlib";
 
 import { design, runs } from "./support/board.mjs";
 import { loadAnew } from "./support/chromium.mjs";
+import { isOn } from "./support/lab.mjs";
 import { choice, pinned, prove } from "./support/steps.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
@@ -212,7 +213,7 @@ test("the front page's links lead to their labs, and each static page has its an
   for (const address of addresses.filter((address) => address.startsWith("#"))) {
     await loadAnew(page, site, address);
     const name = /real/.test(address) ? "For real" : "Play";
-    await page.getByRole("tab", { name, selected: true }).waitFor();
+    await isOn(page, name);
     const room = new URLSearchParams(address.split("?")[1]).get("real");
     await see(page, room ?? "");
   }
@@ -246,25 +247,26 @@ test("two steps of Play are kept, and the other two complete the lab", async () 
   await done("chat").first().waitFor();
   assert.equal(await done("hash-ring").count(), 0);
   const kept = await page.evaluate((keys) => Object.fromEntries(keys.map((key) => [key, localStorage[key]])), Object.keys(storage));
-  assert.deepEqual(kept, { ...storage, "faultline.progress.saga": "used broken fixed proved" });
+  assert.deepEqual(kept, { ...storage, "faultline.progress.saga": "used broken fixed" });
   assert.deepEqual(complaints, []);
 });
 
-// What the address of each tab must show.
+// The view that each released value of `tab` must open, and its words.
 const TABS = {
-  story: /1 of \d/,
-  play: /Use it.*Break it.*Prove it/s,
-  practice: /Challenges.*Try this/is,
-  lesson: /What goes wrong/,
-  real: /Do real servers still agree on every order/,
-  many: /How long do locks stay held/,
-  check: /Can a crash make one participant commit an order.*No, in no possible run/s,
+  story: ["Learn", /1 of \d/],
+  play: ["Play", /Use it.*Break it.*Prove it/s],
+  practice: ["Practice", /Challenges.*In an interview/is],
+  lesson: ["Lesson", /What goes wrong/],
+  real: ["For real", /Do real servers still agree on every order/],
+  many: ["Many runs", /How long do locks stay held.*Can it happen\? Model checking/is],
+  check: ["Model checking", /Can a crash make one participant commit an order.*No, in no possible run/s],
 };
 
 test("the address of each tab shows its content", async () => {
   const { page, complaints } = await newTab({ reducedMotion: "reduce" });
-  for (const [tab, words] of Object.entries(TABS)) {
+  for (const [tab, [view, words]] of Object.entries(TABS)) {
     await page.goto(`${site}#/lab/two-phase-commit?tab=${tab}`);
+    await isOn(page, view);
     await until(async () => words.test(await page.locator("#app").innerText()));
   }
   assert.deepEqual(complaints, []);

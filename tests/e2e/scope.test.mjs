@@ -1,4 +1,4 @@
-// The scope of a verdict on the tabs Check and Many runs, and what follows a proof.
+// The scope of a verdict of model checking and of many runs, and what follows a proof.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 

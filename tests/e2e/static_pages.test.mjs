@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { boxOf, hold, launch, open, started, WITH_WORKER } from "./support/chromium.mjs";
-import { SLUG, labs } from "./support/lab.mjs";
+import { SLUG, labs, tab } from "./support/lab.mjs";
 import { answer } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 
@@ -128,7 +128,7 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     const scrolled = await page.evaluate(() => scrollY);
     await page.keyboard.press("Space");
     await page.waitForFunction((before) => scrollY > before + 200, scrolled);
-    await page.getByRole("tab", { name: "Lesson" }).click();
+    await tab(page, "Lesson");
     await page.locator("#app .lesson").waitFor();
     assert.equal(await page.locator(".lesson").count(), 1);
     assert.deepEqual(complaints, []);
@@ -136,7 +136,7 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
   });
 }
 
-test("the static lesson has the words of the tab, and loads a picture when a reader comes near", async () => {
+test("the static lesson has the words of the app’s and the interview’s questions, and loads a picture when a reader comes near", async () => {
   const { page, complaints, close } = await open(browser);
   const stills = [];
   page.on("request", (request) => request.url().includes("/stills/") && stills.push(request.url()));
@@ -150,11 +150,14 @@ test("the static lesson has the words of the tab, and loads a picture when a rea
   const words = (lesson) => {
     const copy = lesson.cloneNode(true);
     copy.querySelectorAll(".illustration, .figure, .still, .example li > button").forEach((picture) => picture.remove());
+    // The app has the interview's questions on Practice.
+    copy.querySelectorAll("#interview, [data-section=interview]").forEach((part) => part.remove());
     return copy.textContent.replace(/\s+/g, " ");
   };
   const read = await page.locator("#static-lesson .lesson").evaluate(words);
+  assert.ok((await page.locator("#static-lesson #interview summary").count()) > 0);
   assert.match(read, /How it works.+prepare.+The code.+fn /);
-  await page.getByRole("tab", { name: "Lesson" }).click();
+  await tab(page, "Lesson");
   assert.equal(await page.locator("#app .lesson").evaluate(words), read);
   assert.deepEqual(complaints, []);
   await close();

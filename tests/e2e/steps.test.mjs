@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { violations } from "./support/axe.mjs";
 import { keepFolds, started } from "./support/chromium.mjs";
 import { PROTOTYPES } from "./support/front_page.mjs";
-import { labs, link, openLab, tab } from "./support/lab.mjs";
+import { isOn, labs, link, openLab, tab } from "./support/lab.mjs";
 import { assertOnFirstScreen, button, choice, current, pinned, prove, says, step } from "./support/steps.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -45,10 +45,11 @@ for (const { slug } of labs().filter(({ slug }) => !["whiteboard", "own-protocol
         await page.getByRole("button", { name: "Try another choice" }).click();
       }
       const progress = await page.evaluate((slug) => localStorage.getItem(`faultline.progress.${slug}`), slug);
-      assert.match(progress, /broken fixed proved$/);
+      assert.match(progress, /broken fixed$/);
       const next = PROTOTYPES[PROTOTYPES.indexOf(slug) + 1];
       if (PROTOTYPES.includes(slug) && next) {
-        assert.equal(await page.locator(".side a.is-next").getAttribute("href"), `#/lab/${next}?tab=play`);
+        await tab(page, "Practice");
+        assert.equal(await page.locator("a.next-lab").getAttribute("href"), `#/lab/${next}`);
       }
       assert.deepEqual(complaints, []);
       await close();
@@ -118,9 +119,9 @@ test("the switch runs the job again, and the other tabs leave that run alone", a
   await says(page, "only one of them computes at a time");
   await page.getByRole("button", { name: "Waiting for I/O" }).click();
   await says(page, "a thread that waits releases the GIL");
-  for (const name of ["Many runs", "Practice", "Check", "Lesson"]) {
+  for (const name of ["Many runs", "Practice", "Model checking", "Lesson"]) {
     await tab(page, name);
-    await page.getByRole("tab", { name, selected: true }).waitFor();
+    await isOn(page, name);
     await tab(page, "Play");
     await says(page, "releases the GIL");
   }

@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { loadAnew } from "./support/chromium.mjs";
-import { natively, openLab, preset, tab } from "./support/lab.mjs";
+import { isOn, natively, openLab, preset, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -13,7 +13,6 @@ const OPTIONS = { reducedMotion: "reduce", permissions: ["clipboard-read", "clip
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const press = (page, name) => button(page, name).last().click();
 const says = (page, hasText) => page.locator(".guide", { hasText }).waitFor();
-const isOn = (page, name) => page.getByRole("tab", { name, exact: true, selected: true }).waitFor();
 
 async function copied(page, name) {
   await page.evaluate(() => navigator.clipboard.writeText(""));
@@ -39,19 +38,26 @@ test("each tab keeps the task and its solution: in the copied link, after a relo
   const { page, complaints } = await newTab(OPTIONS);
   const { task } = await example(page);
   await solve(page, task);
-  for (const name of ["Play", "Story", "Check", "Many runs", "For real", "Lesson"]) {
+  for (const [name, part] of Object.entries({
+    "Play": "tab=play",
+    "Learn": "story=",
+    "Check": "question=",
+    "Many runs": "many=question:",
+    "For real": "tab=real",
+    "Lesson": "tab=lesson",
+  })) {
     await tab(page, name);
     await isOn(page, name);
     const link = await copied(page, "Copy link");
     assert.equal(natively(["judge", link, "--task", task]).solved, true, `${name}: ${link}`);
-    await page.waitForURL((url) => /tab=|story=|question=|many=/.test(url.hash) && url.hash.includes("task="));
+    await page.waitForURL((url) => url.hash.includes(part) && url.hash.includes("task="));
     await page.reload();
     await isOn(page, name);
     await tab(page, "Practice");
     await says(page, "Moves 1/1");
     await page.waitForURL(/\?(many=[^&]*&)?(tab=practice&.*)?task=/);
   }
-  for (const name of ["Play", "Story", "Check"]) {
+  for (const name of ["Play", "Learn", "Check"]) {
     await solve(page, task);
     await tab(page, name);
     await page.waitForURL(/tab=play|story=|question=/);

@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { boxOf, started } from "./support/chromium.mjs";
-import { openLab, pause } from "./support/lab.mjs";
+import { openLab, pause, tab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -15,7 +15,7 @@ test("a term of the lesson shows its meaning, moves nothing, and is copied with 
   const { page, complaints, close } = await newTab();
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   await pause(page);
-  await page.getByRole("tab", { name: "Lesson" }).click();
+  await tab(page, "Lesson");
   const term = page.locator(".lesson .term").first();
   const meaning = page.locator(".meaning");
   await term.scrollIntoViewIfNeeded();

@@ -5,6 +5,7 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { started } from "./support/chromium.mjs";
+import { tab } from "./support/lab.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { hasWorkers } from "./support/waits.mjs";
@@ -27,7 +28,7 @@ async function choose(page, label, start) {
 async function openPanel(page, where, job, size) {
   await page.goto(`${where}#/lab/threads?story=off`);
   await started(page);
-  await page.getByRole("tab", { name: "For real" }).press("Enter");
+  await tab(page, "For real");
   await choose(page, "Job", job);
   await choose(page, "Size", size);
   await choose(page, "Workers, at most", "2");

@@ -43,14 +43,15 @@ for (const [nth, slug] of LABS.entries()) {
     await open(`#/lab/${slug}`);
     for (let stop = 0; stop < 4; stop += 1) {
       await same(".side");
-      await both(press(/^Next/i));
+      await both(press(/^(Next|Skip)$/i));
     }
     await both((page) => tab(page, /^Play$/i));
     for (let action = 0; action < 3; action += 1) {
       await both((page) => page.locator(".side :is(.ordinary, .own-input) button:enabled").first().click());
       await same(".side, .transport");
     }
-    await both((page) => tab(page, /^Lesson$/i).then(() => loaded(page)));
+    await both((page) => tab(page, /^Learn$/i));
+    await both((page) => press(/^Read the lesson/i)(page).then(() => loaded(page)));
     await same(".lesson :is(h2, h3, p, li)");
   });
 }

@@ -7,15 +7,17 @@ import { test } from "node:test";
 import { violations } from "./support/axe.mjs";
 import { boxOf, started } from "./support/chromium.mjs";
 import { PROTOTYPES, fromMenu } from "./support/front_page.mjs";
+import { tab } from "./support/lab.mjs";
+import { button, choice, pinned, prove } from "./support/steps.mjs";
 import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const WIDE = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };
-const INTERVIEW = "Interview";
-const WAYS = ["Review a design", "Manual"];
-const MENU = [INTERVIEW, "On call", "Protocols", "Teach"];
+const INTERVIEW = "Prepare for an interview";
+const WAYS = [INTERVIEW, "Review a design", "Manual"];
+const MENU = ["On call", "Protocols", "Teach"];
 
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 const title = (page, name) => page.getByRole("heading", { level: 1, name, exact: true }).waitFor();
@@ -61,6 +63,7 @@ for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
     assert.deepEqual(await page.locator("nav[aria-label=Site] a:visible").evaluateAll(inView), [...WAYS, ...MENU]);
     await assertAccessible(page);
     assert.equal(await link(page, "Protocols").getAttribute("href"), "#/lab/own-protocol?tab=play");
+    await page.keyboard.press("Escape");
     await assertLabs(page);
     await link(page, INTERVIEW).click();
     await title(page, "Prepare for an interview");
@@ -78,21 +81,23 @@ for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
   });
 }
 
-test("the plan counts stories and briefs, leads to the first that is not done, and goes along", async () => {
+test("the plan counts labs and briefs, leads to the first that is not done, and goes along", async () => {
   const { page, complaints, close } = await front();
-  await page.evaluate(() => ["chat", "retry-storm"].forEach((lab) => localStorage.setItem(`faultline.progress.${lab}`, "story")));
+  await page.evaluate(() => ["chat", "retry-storm"].forEach((lab) => localStorage.setItem(`faultline.progress.${lab}`, "fixed")));
   await page.evaluate(() => localStorage.setItem("faultline.progress.whiteboard", "task-chat task-webhooks"));
-  await fromMenu(page, INTERVIEW);
-  await page.getByText("4 of 30 stories and design problems done").waitFor();
+  await link(page, INTERVIEW).click();
+  await page.getByText("4 of 30 labs and design problems done").waitFor();
   const days = await page.locator(".plan h2").allTextContents();
   assert.deepEqual(days.map((day) => day.endsWith("✓ Done")), [false, false, false, false, false, true, false, false]);
   await page.getByRole("link", { name: "Go on: CDN" }).click();
   const place = (hasText) => page.locator(".plan-place", { hasText });
   await place("Day 1, 1 of 3. Next: Load balancing").waitFor();
-  while (!(await page.locator(".plan-next").count())) {
-    await page.keyboard.press("ArrowRight");
-  }
-  await page.locator(".plan-next").click();
+  await tab(page, "Play");
+  await button(page, "break").click();
+  await choice(page, pinned("cdn").find((it) => it.standing === "PROVED").text).click();
+  await prove(page, "Proved");
+  await tab(page, "Practice");
+  await page.locator("a.next-lab").click();
   await link(page, "Day 1, 2 of 3").click();
   await link(page, "Go on: Load balancing").click();
   await link(page, "Next: Upload and stream videos").click();
@@ -106,7 +111,7 @@ test("the plan counts stories and briefs, leads to the first that is not done, a
 test("each lab has an interview card, whose answer waits for a press and is always printed", async () => {
   const { page, close } = await front({ colorScheme: "dark" });
   const labs = await page.locator(".gallery a.card > b").allTextContents();
-  await fromMenu(page, INTERVIEW);
+  await link(page, INTERVIEW).click();
   await link(page, "All interview cards").click();
   await title(page, "Interview cards");
   assert.deepEqual((await page.locator("summary small").allTextContents()).sort(), labs.sort());

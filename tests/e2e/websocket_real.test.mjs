@@ -8,6 +8,7 @@ import { test } from "node:test";
 import { violations } from "./support/axe.mjs";
 import { cable } from "./support/cable.mjs";
 import { WITH_WORKER, started } from "./support/chromium.mjs";
+import { tab } from "./support/lab.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -23,7 +24,7 @@ const beside = (at) => `${at.replace("http", "ws")}ws/echo`;
 async function openPanel(page, at = site, echo = beside(at)) {
   await page.goto(`${at}#/lab/websocket?story=off`);
   await started(page);
-  await page.getByRole("tab", { name: "For real" }).press("Enter");
+  await tab(page, "For real");
   await panel(page).waitFor();
   const found = (echo) => document.querySelector(".socket-real input")?.value === echo;
   await page.waitForFunction(found, echo);
@@ -112,8 +113,14 @@ test("a server that never answers can be cancelled, and times out", async (t) =>
   await said(page, /^◷ Connecting/);
   await button(page, "Cancel").click();
   await said(page, /^○ Not connected/);
+  // The sentence stands only until the next call, which can come between two looks.
+  await panel(page).evaluate((panel) => {
+    const heard = (globalThis.heard = []);
+    const note = () => heard.push(...[...panel.querySelectorAll("[role=status]")].map((it) => it.textContent));
+    new MutationObserver(note).observe(panel, { subtree: true, childList: true, characterData: true });
+  });
   await button(page, "Connect").click();
-  await said(page, /^✕ Timeout: .* within 10 s/);
+  await page.waitForFunction(() => globalThis.heard.some((words) => /^✕ Timeout: .* within 10 s/.test(words)));
   await close();
 });
 

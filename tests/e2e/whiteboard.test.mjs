@@ -133,14 +133,14 @@ test("a teacher makes a task of a design, and a solution is judged under that ta
   await close();
 });
 
-test("Check searches the user's own design and plays its counterexample, and Many runs measures it", async () => {
+test("Check searches the user's own design and plays its counterexample, and many runs measure it", async () => {
   const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, design(SHOP), LAB);
   await tab(page, "Check");
   await page.locator(".check-report .answer", { hasText: /^Yes/ }).waitFor();
   await page.locator(".stage-heading .tone-lost", { hasText: "the same seat" }).waitFor();
   assert.match(await page.locator(".stage").innerText(), /kiosk/);
-  await tab(page, "Many runs");
+  await page.getByRole("button", { name: "Measure my run from Play" }).press("Enter");
   await page.locator(".many-panel .answer[data-done]", { hasText: "on average" }).waitFor();
   assert.match(await page.locator(".many .question").innerText(), /“p99 .* your design/);
   await tab(page, "Play");

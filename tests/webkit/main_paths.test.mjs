@@ -26,7 +26,7 @@ async function frontPage() {
 
 const tab = (name) => press(new RegExp(`^${name}$`), "[role=tab]");
 
-// What a reader does on the tab For real. Snowflake and the ring have none.
+// What a reader does in For real. Snowflake and the ring have none.
 const LABS = {
   "hash-ring": null,
   snowflake: null,
@@ -68,7 +68,8 @@ for (const [slug, useForReal] of Object.entries(LABS)) {
     await tab("Check");
     await see(".check-answer .answer", /\./);
     if (useForReal) {
-      await tab("For real");
+      await tab("Play");
+      await press(/^For real$/, ".reality-switch button");
       await useForReal();
     }
   });
@@ -101,7 +102,6 @@ test("a design on the board is reviewed and fixed", async () => {
 
 test("an interview runs from its questions to its report", async () => {
   await frontPage();
-  await press(/^More/, "nav button");
   await press(/^/, 'a[href="#/interview"]');
   await press(/^Payment service/);
   await press(/worse/);

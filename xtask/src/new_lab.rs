@@ -11,6 +11,10 @@ use crate::run;
 /// The lab that is copied, below the workspace root. Its slug is `my-lab`.
 const TEMPLATE: &str = "crates/kit/template/src/my_lab";
 
+/// The sketch of its card, and the folder of all sketches.
+const SKETCH: &str = "crates/kit/template/card.svg";
+const SKETCHES: &str = "static/cards";
+
 /// The search words of the template.
 const WORDS: &str = "acknowledgement timeout idempotent at least once exactly once";
 /// What keeps a lab out of the first page of `cargo run`, in a chapter that has a part in that page.
@@ -35,13 +39,14 @@ pub fn new_lab(project: &Project, slug: &str, chapter: Option<&str>) -> Result<(
         fs::write(folder.join(file.file_name()), names.fill(&fs::read_to_string(file.path())?))?;
     }
     fs::write(&list, listed)?;
+    fs::copy(project.root.join(SKETCH), project.root.join(SKETCHES).join(format!("{slug}.svg")))?;
     run::run(project.cargo().args(["fmt", "--package", &format!("labs_{chapter}")]))?;
     for tests in [["golden", ""], ["labs", "golden_"], ["labs", "minutes_match"]] {
         let mut cargo = crate::test::lab_tests(project, chapter);
         cargo.arg("--test").args(tests).env("LAB", slug).env(crate::test::update::VARIABLE, "1");
         run::run(&mut cargo)?;
     }
-    println!("Created {}.", folder.display());
+    println!("Created {}, and the card's sketch {SKETCHES}/{slug}.svg.", folder.display());
     println!("Add its row to docs/labs.md, then try `cargo xtask test lab {slug}`.");
     Ok(())
 }

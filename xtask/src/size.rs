@@ -23,7 +23,7 @@ const PROGRAM: &str = "app-";
 /// It names all files of the site, and loads only those that a visit has loaded.
 const SERVICE_WORKER: &str = "coi.js";
 
-/// The service worker of the CDN lab. The page only compares a name with it; the tab *For real* starts it.
+/// The service worker of the CDN lab. The page only compares a name with it; *For real* starts it.
 const EDGE_WORKER: &str = "edge.js";
 
 /// The lab with the board, and the further chunks that it needs until one can draw.

@@ -1,6 +1,6 @@
 //! Simulation beside two discrete-event crates: the same M/M/1 queue, the same number of events,
 //! and the same generator and sampler of chance, so that what differs is the event loop; one long
-//! run, and many short ones as *Many runs* has them. SimPy and the build for wasm are measured by
+//! run, and many short ones as *Check* measures them. SimPy and the build for wasm are measured by
 //! the scripts in `peers/`.
 
 #[path = "../../kernel/tests/common/mm1.rs"]

@@ -1,6 +1,7 @@
 //! The tab's properties, and the search that they propose.
 
 use crate::session::{Msg, Watch};
+use crate::tabs::question::Question;
 use crate::ui::lab_ref::LabRef;
 use kernel::model::Allowance;
 use kernel::{Budgets, Interchangeable, LawInfo};
@@ -64,8 +65,6 @@ impl Heading {
 pub enum PageCommand {
     /// A question of the lab, by its index.
     Question(usize),
-    /// A search of the run of *Play*.
-    OwnRun,
     /// A search of the run on the stage, under the settings of the form.
     Search(From),
     /// This picture beside an answer.
@@ -111,6 +110,8 @@ pub struct CheckProps {
     pub asked: Option<Rc<Asked>>,
     /// Hears what the tab asks of its page.
     pub on_command: Callback<PageCommand>,
+    /// Hears which question of the list is pressed.
+    pub on_question: Callback<Question>,
     /// Hears what the session is to do.
     pub on: Callback<Msg>,
 }

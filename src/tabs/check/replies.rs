@@ -3,7 +3,6 @@
 use super::check_worker::CheckWorker;
 use super::follow_up::FollowUp;
 use super::{CheckProps, CheckTab, Phase, Task};
-use crate::session::Msg;
 use crate::worker::protocol::Reply;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -16,9 +15,6 @@ impl CheckTab {
     pub(super) fn hear(&mut self, ctx: &Context<Self>, reply: Reply) {
         if matches!(&reply, Reply::Done(findings) if findings.count.bytes > KEPT_BYTES) {
             self.check_worker = CheckWorker::default();
-        }
-        if matches!(reply, Reply::Done(_)) && self.is_busy() {
-            ctx.props().on.emit(Msg::Guide(crate::guide::Ask::Found("check")));
         }
         match (reply, self.task) {
             (Reply::Ready, _) => {

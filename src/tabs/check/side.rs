@@ -5,7 +5,7 @@ use super::progress::progress;
 use super::report::{Report, report};
 use super::{CheckMsg, CheckTab, Inquiry, PageCommand, Phase, Task, beyond, rests_on};
 use crate::session::Msg;
-use crate::tabs::question::{folded, other_questions, question};
+use crate::tabs::question::{Question, folded, other_questions, question};
 use crate::terms::Explainer;
 use crate::ui::hear::on_click;
 use lab_kit::check::findings::{Count, Findings, From};
@@ -83,6 +83,7 @@ impl CheckTab {
             let edit = tag!(button).clicked(on_click(&props.on_command, PageCommand::PlayOn));
             tag!(div).child(edit.text(["Edit this ", key].concat()))
         });
+        let asked = if let Inquiry::Question(nth) = props.inquiry { Some(nth) } else { None };
         tag!(section, class: "side check", "aria-label": "Check")
             .maybe(unknown)
             .child(question(text))
@@ -96,26 +97,13 @@ impl CheckTab {
             .maybe((!is_start_folded).then(|| start(&shown)))
             .child(outcome)
             .maybe(edit)
-            .child(self.other_questions(ctx))
+            .child(other_questions(
+                props.lab,
+                Question::Check(asked),
+                props.has_own_run,
+                &props.on_question,
+            ))
             .child(folds)
-    }
-
-    fn other_questions(&self, ctx: &Context<Self>) -> Tag {
-        let props = ctx.props();
-        let of_lab = props.lab.questions.check.iter().enumerate();
-        let mut others: Vec<_> = (of_lab
-            .filter(|(nth, _)| props.inquiry != Inquiry::Question(*nth)))
-        .map(|(nth, question)| {
-            (question.text, on_click(&props.on_command, PageCommand::Question(nth)))
-        })
-        .collect();
-        if props.has_own_run && matches!(props.inquiry, Inquiry::Question(_)) {
-            others.insert(
-                0,
-                ("Check my run from Play", on_click(&props.on_command, PageCommand::OwnRun)),
-            );
-        }
-        other_questions(others)
     }
 
     fn form(&self, ctx: &Context<Self>) -> Form {

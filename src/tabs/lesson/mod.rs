@@ -1,13 +1,16 @@
-//! The tab *Lesson*. The kit draws it, in a chunk of its own, so a lab is playable without that code.
+//! The lesson, below the story. The kit draws it, in a chunk of its own, so a lab is playable without that code.
 
 mod figure;
-mod illustration;
 
 use super::code;
-use crate::shell::route::{Route, STORY};
+use crate::guide::Ask;
+use crate::session::Msg;
+use crate::shell::route::Route;
 use crate::shell::{browser, styles};
 use crate::terms::Explainer;
+use crate::ui::hear::on_click;
 use crate::ui::lab_ref::LabRef;
+use crate::ui::tab_row::Tab;
 use gloo::timers::callback::Timeout;
 use lab_kit::view::lesson::{Example, Page, Place, draw};
 use std::cell::Cell;
@@ -15,15 +18,22 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
+/// The id of the room that the page keeps for it.
+pub const ID: &str = "lesson";
+
 /// The lesson of a lab.
-pub fn lesson(lab: LabRef) -> Html {
+pub fn lesson(lab: LabRef, on: &Callback<Msg>) -> Html {
     // A picture belongs to one lab: the key keeps its run from another.
-    lab_kit::apart!(page_lesson, lab, |lab: LabRef| html! { <Lesson key={lab.card.slug} {lab} /> })
+    lab_kit::apart!(page_lesson, Props { lab, on: on.clone() }, |props: Props| {
+        let key = props.lab.card.slug;
+        html! { <Lesson {key} ..props /> }
+    })
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, PartialEq, Clone)]
 struct Props {
     lab: LabRef,
+    on: Callback<Msg>,
 }
 
 struct Lesson;
@@ -40,25 +50,30 @@ impl Component for Lesson {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let lab = ctx.props().lab;
-        draw(lab.0, code::ALL, &Tab { lab, terms: Explainer::of_lab(), figures: Cell::new(0) })
-            .into()
+        let Props { lab, on } = ctx.props().clone();
+        draw(
+            lab.0,
+            code::ALL,
+            &InApp { lab, on, terms: Explainer::of_lab(), figures: Cell::new(0) },
+        )
+        .into()
     }
 
     fn rendered(&mut self, _ctx: &Context<Self>, _is_first: bool) {
-        // The lab's page scrolls to its top after this.
+        // Its figures take their room first.
         Timeout::new(0, || _ = show_wanted()).forget();
     }
 }
 
 /// A term is explained where the lesson has it first.
-struct Tab {
+struct InApp {
     lab: LabRef,
+    on: Callback<Msg>,
     terms: Explainer,
     figures: Cell<usize>,
 }
 
-impl Page for Tab {
+impl Page for InApp {
     fn text(&self, into: Tag, text: &'static str) -> Tag {
         self.terms.text(into, text)
     }
@@ -68,7 +83,6 @@ impl Page for Tab {
         match place {
             Place::Lab(slug) => Route::lab(slug).write(),
             Place::Lesson(slug) => Route::lab(slug).write() + "?tab=lesson",
-            Place::Stop(stop) => Route::lab(own).guided(format!("{STORY}{stop}")).write(),
             Place::Run(link) => Route::run(own, link).write(),
             Place::Terms => Route::Terms.write(),
         }
@@ -76,10 +90,6 @@ impl Page for Tab {
 
     fn title(&self, slug: &str) -> Option<&'static str> {
         Some(labs::listed(slug)?.card.title)
-    }
-
-    fn picture(&self, stop: usize) -> Html {
-        illustration::picture(self.lab, stop)
     }
 
     fn example(&self, example: Example) -> Html {
@@ -90,6 +100,14 @@ impl Page for Tab {
     /// The fragment of the address is the route, so no link can name a section.
     fn to_section(&self, id: &'static str) -> Tag {
         tag!(button).on_click(move |_| _ = show_section(id))
+    }
+
+    fn to_practice(&self) -> Tag {
+        tag!(button).clicked(on_click(&self.on, Msg::Guide(Ask::Tab(Tab::Practice))))
+    }
+
+    fn has_interview(&self) -> bool {
+        false
     }
 }
 
@@ -109,9 +127,13 @@ pub fn prose(into: Tag, text: &str, terms: &Explainer) -> Tag {
 /// Where a lesson opens.
 #[derive(Clone, Copy)]
 pub enum Wanted {
+    /// Its beginning.
+    Top,
     /// A section, by its id.
     Section(&'static str),
-    /// The paragraph that has this sentence.
+    /// “Your turn”.
+    Exercise,
+    /// The heading or paragraph that has these words. It may be an answer of the interview, on *Practice*.
     Sentence(&'static str),
     /// The line of “The code” that has the note with this number.
     Line(u8),
@@ -126,22 +148,42 @@ pub fn open_at(place: Option<Wanted>) {
     WANTED.set(place);
 }
 
-fn show_wanted() -> Option<()> {
+/// Lets it open at its beginning, unless a place is wanted.
+pub fn open() {
+    WANTED.set(WANTED.get().or(Some(Wanted::Top)));
+}
+
+/// Brings that place into view, and the keyboard there. Until the text is drawn, its room is shown.
+pub fn show_wanted() -> Option<()> {
+    WANTED.get()?;
+    if browser::find("#app :is(.lesson-text, .interview-questions)").is_none() {
+        browser::scroll_to(ID);
+        return None;
+    }
+    if let Some(before) = browser::find("#matched") {
+        before.remove_attribute("id").ok()?;
+    }
     let paragraph = match WANTED.take()? {
+        Wanted::Exercise => return browser::find("#app .exercise").map(|it| it.scroll_into_view()),
+        Wanted::Top => return show_section(ID),
         Wanted::Section(id) => return show_section(id),
         Wanted::Line(note) => browser::find(&format!("#app .excerpt mark[data-note='{note}']"))?,
         Wanted::Sentence(sentence) => {
             let sentence = sentence.replace('`', "");
-            browser::find_all("#app .lesson-text :is(p, li)").into_iter().find(|it| {
-                it.text_content()
-                    .is_some_and(|text| text.replace('\u{a0}', " ").contains(&sentence))
-            })?
+            browser::find_all("#app :is(.lesson-text, .interview-questions) :is(h3, p, li)")
+                .into_iter()
+                .find(|it| {
+                    it.text_content()
+                        .is_some_and(|text| text.replace('\u{a0}', " ").contains(&sentence))
+                })?
         }
     };
     paragraph.set_id("matched");
     while let Ok(Some(fold)) = paragraph.closest("details:not([open])") {
         fold.set_attribute("open", "").ok()?;
     }
+    paragraph.set_attribute("tabindex", "-1").ok()?;
+    browser::focus("#matched");
     paragraph.scroll_into_view();
     Some(())
 }

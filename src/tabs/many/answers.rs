@@ -116,13 +116,13 @@ impl Answers {
         Some(watch::example(self.entry, &sheets[series.plan], run, dot.broken_at, &name))
     }
 
-    /// What the tab shows of a question.
+    /// What the view shows of a question.
     pub fn parts(&self, nth: usize, viewer: &Viewer) -> Parts {
         let question = &self.entry.questions.many[nth];
         let mut parts = Parts::new(question.text.to_owned(), "Measuring…".to_owned());
         if let State::Failed(why) = &self.states[nth] {
             parts.answer = "The runs failed.".to_owned();
-            let again = viewer.link.callback(move |_| ManyMsg::Ask(nth));
+            let again = viewer.link.callback(move |_| ManyMsg::Again(nth));
             parts.notes = vec![
                 tag!(p, class: "error", role: "alert").text(sentence(why)),
                 tag!(p).child(tag!(button, class: "go").clicked(again).text("Try again")),

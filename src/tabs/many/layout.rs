@@ -1,10 +1,10 @@
-//! How the tab is laid out: question and answer at the side, the chart beside them, and all figures below it.
+//! How the view is laid out: question and answer at the side, the chart beside them, and all figures below it.
 
 use super::chart::{Drawing, Room};
 use super::form::{Form, form};
 use super::results::scrolling;
 use super::{ManyMsg, ManyTab, PageCommand, export};
-use crate::tabs::question::{folded, other_questions, question};
+use crate::tabs::question::{Question, folded, other_questions, question};
 use crate::ui::words::{sentence, words_with_units};
 use std::rc::Rc;
 use web_sys::Element;
@@ -23,7 +23,7 @@ pub struct Viewer<'a> {
     pub wants_figures: bool,
 }
 
-/// What the tab shows of either.
+/// What the view shows of either.
 pub struct Parts {
     question: String,
     /// The answer, or how things stand until there is one.
@@ -58,11 +58,12 @@ impl Parts {
 
 impl ManyTab {
     pub(super) fn layout(&self, ctx: &Context<Self>) -> Tag {
+        let props = ctx.props();
         let viewer =
             Viewer { link: ctx.link(), room: self.room, wants_figures: self.are_figures_open };
         let parts = match self.question {
             Some(nth) => self.answers.parts(nth, &viewer),
-            None => self.own.parts(ctx.props(), &viewer),
+            None => self.own.parts(props, &viewer),
         };
         let has_results = parts.table.is_some();
         let complaint =
@@ -73,7 +74,12 @@ impl ManyTab {
             .child(question(parts.question))
             .child(unbroken(answer, &parts.answer))
             .child(tag!(div, class: "many-notes").children(parts.notes))
-            .child(self.other_questions(ctx))
+            .child(other_questions(
+                props.lab,
+                Question::Many(self.question),
+                props.has_own_run,
+                &props.on_question,
+            ))
             .child(self.folds(ctx, has_results));
         // While the figures are folded, a screen reader still has the picture as a table.
         let is_unfolded = self.are_figures_open && has_results;
@@ -89,19 +95,6 @@ impl ManyTab {
         tag!(div, class: "many", "data-question": self.question.is_some())
             .child(side)
             .child(tag!(div, class: "many-main").child(parts.figure).child(figures))
-    }
-
-    fn other_questions(&self, ctx: &Context<Self>) -> Tag {
-        let (props, link) = (ctx.props(), ctx.link());
-        let others = props.lab.questions.many.iter().enumerate();
-        let others = others.filter(|(nth, _)| Some(*nth) != self.question);
-        let mut others: Vec<_> =
-            others.map(|(nth, it)| (it.text, link.callback(move |_| ManyMsg::Ask(nth)))).collect();
-        if props.has_own_run && self.question.is_some() {
-            let press = link.callback(|_| ManyMsg::AskOwnRun);
-            others.insert(0, ("Measure my run from Play", press));
-        }
-        other_questions(others)
     }
 
     /// The own experiment, and all figures. What is folded is not drawn.

@@ -1,4 +1,4 @@
-//! The tab *Many runs*: how often, how slow, how unfair? It opens on a question of the lab, and answers it with one
+//! Many runs on the tab *Check*: how often, how slow, how unfair? A question of the lab is answered with one
 //! sentence and one chart. A pool of workers measures the runs. A user's own experiment is folded away below.
 
 mod answers;
@@ -22,9 +22,9 @@ mod theory;
 mod units;
 mod watch;
 
-use crate::guide::Ask;
 use crate::session::{Msg, Watch};
 use crate::shell::browser;
+use crate::tabs::question::Question;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::tab_row::Tab;
 use answers::Answers;
@@ -41,7 +41,7 @@ use own::Own;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The tab, which comes when it is wanted.
+/// The view, which comes when it is wanted.
 pub static MANY: Chunk<Draw<ManyProps>> = chunk!(page_many: Draw<ManyProps> = draw);
 
 fn draw(props: ManyProps) -> Html {
@@ -49,7 +49,7 @@ fn draw(props: ManyProps) -> Html {
 }
 
 /// What stands before the key of a question in the address.
-const QUESTION: &str = "question:";
+pub const QUESTION: &str = "question:";
 
 /// The run on the stage at the moment at which many runs were asked for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +60,7 @@ pub struct Asked {
     pub links: Vec<String>,
 }
 
-/// What the tab asks of its page.
+/// What the view asks of its page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PageCommand {
     /// Runs are wanted: the page says of what.
@@ -74,12 +74,12 @@ pub enum PageCommand {
 pub struct ManyProps {
     /// The lab.
     pub lab: LabRef,
-    /// Whether the tab is in sight.
+    /// Whether the view is in sight.
     pub is_shown: bool,
     /// Whether the user has changed the run of *Play*.
     pub has_own_run: bool,
-    /// The line of *Try this* that leads here.
-    pub tried: Option<&'static str>,
+    /// Counts the presses on the question about that run.
+    pub own_presses: u32,
     /// The preset and the parameters of the run on the stage.
     pub system: Html,
     /// How many user actions the run on the stage has.
@@ -92,14 +92,16 @@ pub struct ManyProps {
     pub text: String,
     /// The runs that were asked for last.
     pub asked: Option<Rc<Asked>>,
-    /// Hears what the tab asks. It stays the same callback, or what is being typed would be
+    /// Hears what the view asks. It stays the same callback, or what is being typed would be
     /// overwritten whenever the page is drawn.
     pub on_command: Callback<PageCommand>,
+    /// Hears which question of the list is pressed.
+    pub on_question: Callback<Question>,
     /// Hears what the session is to do.
     pub on: Callback<Msg>,
 }
 
-/// The tab. It lives as long as the page, so that the runs go on behind another tab.
+/// The view. It lives as long as the page, so that the runs go on behind another tab.
 pub struct ManyTab {
     answers: Answers,
     own: Own,
@@ -110,18 +112,16 @@ pub struct ManyTab {
     room: Room,
     is_form_open: bool,
     are_figures_open: bool,
-    /// Whether the address is to be followed once the tab is in sight.
+    /// Whether the address is to be followed once the view is in sight.
     is_behind: bool,
     /// What was told to the address last.
     told: String,
 }
 
-/// What happens to the tab.
+/// What happens to the view.
 pub enum ManyMsg {
-    /// A question is pressed, by its place.
-    Ask(usize),
-    /// The run of *Play* is to be measured.
-    AskOwnRun,
+    /// A question whose runs failed is to be measured again, by its place.
+    Again(usize),
     /// The engine of the questions is to go on.
     AnswersEvent(EngineEvent),
     /// The engine of the own experiment is to go on.
@@ -165,8 +165,8 @@ impl Component for ManyTab {
         };
         tab.own.experiment.fault_rates = props.fault_rates;
         tab.follow(props);
-        if props.is_shown && props.text.is_empty() {
-            tab.prefer_own_design(ctx);
+        if props.own_presses > 0 {
+            tab.measure_own_run(props);
         }
         tab
     }
@@ -178,10 +178,9 @@ impl Component for ManyTab {
             self.own.experiment.fault_rates = props.fault_rates;
         }
         self.is_behind |= props.text != old.text && props.text != self.told;
-        self.is_behind |= props.tried.is_some() && props.tried != old.tried;
         self.follow(props);
-        if props.is_shown && !old.is_shown && props.text == old.text {
-            self.prefer_own_design(ctx);
+        if props.own_presses != old.own_presses {
+            self.measure_own_run(props);
         }
         if let Some(asked) = props.asked.as_ref().filter(|_| props.asked != old.asked) {
             self.open(None);
@@ -195,26 +194,13 @@ impl Component for ManyTab {
     fn update(&mut self, ctx: &Context<Self>, msg: ManyMsg) -> bool {
         let props = ctx.props();
         match msg {
-            ManyMsg::Ask(nth) => {
-                self.open(Some(nth));
-                (self.is_form_open, self.are_figures_open) = (false, false);
-                self.tell(props);
-                browser::scroll_to("main");
-            }
-            ManyMsg::AskOwnRun => {
-                let usual = Experiment::of(props.lab.0);
-                let runs = experiment::RUNS[0];
-                self.own.experiment = Experiment { runs, fault_rates: props.fault_rates, ..usual };
-                props.on_command.emit(PageCommand::Run);
-                browser::scroll_to("main");
-            }
+            ManyMsg::Again(nth) => self.open(Some(nth)),
             ManyMsg::AnswersEvent(engine_event) => {
                 return self.answers.engine_event(engine_event) && props.is_shown;
             }
             ManyMsg::OwnEvent(engine_event) => {
                 let is_new = self.own.engine_event(engine_event);
                 if is_new && self.question.is_none() && self.own.engine.is_done() {
-                    props.on.emit(Msg::Guide(Ask::Found(Tab::Many.key())));
                     self.tell(props);
                 }
                 return is_new && props.is_shown;
@@ -261,17 +247,13 @@ impl Component for ManyTab {
 }
 
 impl ManyTab {
-    /// Measures the user's own design in the place of a question, which is about another one.
-    fn prefer_own_design(&self, ctx: &Context<Self>) {
-        if self.question.is_some()
-            && ctx.props().has_own_run
-            && ctx.props().lab.measure.own_metric.is_some()
-        {
-            ctx.link().send_message(ManyMsg::AskOwnRun);
-        }
+    fn measure_own_run(&mut self, props: &ManyProps) {
+        let (usual, runs) = (Experiment::of(props.lab.0), experiment::RUNS[0]);
+        self.own.experiment = Experiment { runs, fault_rates: props.fault_rates, ..usual };
+        props.on_command.emit(PageCommand::Run);
     }
 
-    /// Opens what the address names, where that is due. A line of *Try this* is about its own run, and measures it.
+    /// Opens what the address names, where that is due.
     fn follow(&mut self, props: &ManyProps) {
         if !props.is_shown || !std::mem::take(&mut self.is_behind) {
             return;
@@ -279,16 +261,13 @@ impl ManyTab {
         let questions = props.lab.questions;
         let named = match props.text.strip_prefix(QUESTION) {
             Some(key) => Some(questions.find_many(key)),
-            None => (props.text.is_empty() && props.tried.is_none()).then_some(Ok(0)),
+            None => props.text.is_empty().then_some(Ok(0)),
         };
         let named = named.filter(|_| !questions.many.is_empty());
         self.open(named.as_ref().map(|nth| *nth.as_ref().unwrap_or(&0)));
-        self.is_form_open = named.is_none();
+        (self.is_form_open, self.are_figures_open) = (named.is_none(), false);
         self.complaint = named.map_or_else(|| self.own.read(props).err(), Result::err);
         self.told.clone_from(&props.text);
-        if self.question.is_none() && props.tried.is_some() {
-            props.on_command.emit(PageCommand::Run);
-        }
     }
 
     /// Shows a question or the own experiment. Only what is shown keeps its workers.
@@ -316,7 +295,7 @@ impl ManyTab {
     fn watch(&mut self, props: &ManyProps, way: Option<Result<Watch, String>>) {
         match way {
             Some(Ok(watch)) => {
-                browser::focus(&["#", Tab::Play.id()].concat());
+                browser::focus(&["#", &Tab::Play.id()].concat());
                 props.on.emit(Msg::Watch(watch));
             }
             Some(Err(why)) => self.complaint = Some(why),

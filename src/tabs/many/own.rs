@@ -147,7 +147,7 @@ impl Own {
         Some(watch::example(self.entry, sheet, (at.1 as u32, run), broken_at, &name))
     }
 
-    /// What the tab shows of the experiment.
+    /// What the view shows of the experiment.
     pub fn parts(&self, props: &ManyProps, viewer: &Viewer) -> Parts {
         let (entry, shown, link) = (self.entry, self.shown, viewer.link);
         let progress = progress(&self.engine, INTRODUCTION);

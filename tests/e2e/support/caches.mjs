@@ -1,12 +1,12 @@
 // The panels that ask a cache, as a person uses them.
 import { started } from "./chromium.mjs";
+import { tab } from "./lab.mjs";
 
-// Opens the tab on which real caches are, and waits for one of its panels.
+// Opens For real, which has the real caches, and waits for one of its panels.
 export async function openCaches(page, site, panel) {
   await page.goto(`${site}#/lab/cdn?story=off`);
   await started(page);
-  // By its key: while a page fills, what is aimed at may move.
-  await page.getByRole("tab", { name: "For real" }).press("Enter");
+  await tab(page, "For real");
   await page.locator(panel).waitFor();
 }
 

@@ -84,7 +84,7 @@ export function visitLabs(half) {
         note(await checkScreen(page, slug, screen));
       });
     }
-    part(`${slug}: its card plays, each tab opens on its answer, an own experiment runs`, SCREENS[0], async (note) => {
+    part(`${slug}: its card opens the story, each view opens on its answer, an own experiment runs`, SCREENS[0], async (note) => {
       await checkTabs(page, lab, note);
       await checkOwnExperiment(page, slug);
     });

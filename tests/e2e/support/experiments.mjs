@@ -1,4 +1,4 @@
-// The tab Many runs, as a person uses it.
+// Many runs on the tab Check, as a person uses them.
 import { started } from "./chromium.mjs";
 import { SLUG } from "./lab.mjs";
 
@@ -15,7 +15,7 @@ export const run = (page) => page.getByRole("button", { name: /^Run / }).click()
 export const word = (page) => page.locator(".many-progress [role=status]");
 export const done = (page) => word(page).filter({ hasText: "Done" }).waitFor();
 
-// Opens the tab on a question, or else on the lab's first.
+// Opens a question, or else the lab's first.
 export async function openQuestion(page, key = "", slug = SLUG) {
   await page.goto(`${site}#/lab/${slug}?${key ? `many=question:${key}` : "tab=many"}`);
   await started(page);

@@ -9,5 +9,5 @@ export async function fromMenu(page, name) {
   await page.getByRole("link", { name, exact: true }).click();
 }
 
-// The selector of a lab's card, which leads to its story or to Play.
-export const cardOf = (slug) => `a.card:is([href="#/lab/${slug}"], [href="#/lab/${slug}?tab=play"])`;
+// The selector of a lab's card, which leads to its story.
+export const cardOf = (slug) => `a.card[href="#/lab/${slug}"]`;

@@ -36,7 +36,35 @@ export async function follow(page, route) {
   }, route);
 }
 
-export const tab = (page, name) => page.getByRole("tab", { name, exact: true }).click();
+// The first of the lab's questions in a group of the list on Check. By its key, because an answer that comes moves it.
+const askFirst = (group) => (page) =>
+  page.locator(`.other-questions > :${group}-child button:not(:text("my run from Play")):visible`).first().press("Enter");
+
+// The views that stand within a tab: that tab, the view's mark on `.lab`, and the press that leads on from the tab.
+const VIEWS = {
+  "Lesson": ["Learn", "[data-reading]", (page) => page.getByRole("button", { name: "Read the lesson" }).click()],
+  "For real": ["Play", "[data-tab=real]", (page) => page.locator(".reality-switch").getByRole("button", { name: "For real" }).click()],
+  "Model checking": ["Check", "[data-tab=check]", askFirst("first")],
+  "Many runs": ["Check", "[data-tab=many]", askFirst("last")],
+};
+
+// Opens one of the four tabs, or a view within one. A view of Check gets its first question, unless it is in sight.
+export async function tab(page, name) {
+  const [own, mark, leadOn] = VIEWS[name] ?? [name];
+  await page.getByRole("tab", { name: own, exact: true }).click();
+  if (own === "Check" && leadOn) {
+    await page.locator(".lab:is([data-tab=check], [data-tab=many])").waitFor();
+    if (await page.locator(`.lab${mark}`).count()) return;
+  }
+  await leadOn?.(page);
+}
+
+// Waits until such a view is shown, or the first view of a tab.
+export async function isOn(page, name) {
+  const [own, mark] = VIEWS[name] ?? [name, `[data-tab=${name.toLowerCase()}]:not([data-reading])`];
+  await page.locator(`#app .lab${mark}`).waitFor({ state: "attached" });
+  await page.getByRole("tab", { name: own, exact: true, selected: true }).waitFor();
+}
 
 // The list of presets, with those under “More”.
 export async function allPresets(page) {

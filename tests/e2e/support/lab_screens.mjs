@@ -49,10 +49,16 @@ async function followStory(page, slug, { share, label }) {
   const at = (stop) => page.locator(".guide[data-look] > h2", { hasText: `${stop} of` });
   const stops = Number((await at(1).textContent()).match(/\d+$/));
   assert.ok(stops >= 3, `${stops} stops, and axe runs at the third`);
+  const question = page.locator(".guide[data-kind=ask]");
   const screens = [];
   let gestures = 0;
   for (let stop = 1; stop <= stops; stop += 1) {
     const guide = page.locator(".guide", { has: page.locator("> h2", { hasText: `${stop} of` }) });
+    await guide.or(question).waitFor();
+    if (await question.count()) {
+      await question.locator(".choices button").first().waitFor();
+      await button(page, "Skip").press("Enter");
+    }
     if ((await guide.getAttribute("data-waiting")) !== null) {
       screens.push(await page.evaluate(firstScreen));
       await page.locator(".guide-touch:visible, .drag-handle").click();
@@ -72,7 +78,7 @@ async function followStory(page, slug, { share, label }) {
     }
     await page.keyboard.press("ArrowRight");
   }
-  await page.locator(".guide", { hasText: "Remember" }).waitFor();
+  await page.locator(".guide[data-kind=end]", { hasText: "Next: Play" }).waitFor();
   assert.equal(gestures, 1);
   assert.equal(new Set(screens.map((seen) => seen.layout)).size, 1, JSON.stringify(screens));
   const worst = (key, of) => of(...screens.map((seen) => seen[key]));

@@ -1,12 +1,14 @@
-// A lab as a newcomer walks it: from its card, by pressing each tab in turn.
+// A lab as a newcomer walks it: from its card, by pressing each tab and view in turn.
 import assert from "node:assert/strict";
 
 import { resize } from "./chromium.mjs";
 import { done, run } from "./experiments.mjs";
-import { PROTOTYPES, cardOf } from "./front_page.mjs";
-import { follow, tab } from "./lab.mjs";
+import { cardOf } from "./front_page.mjs";
+import { follow, isOn, tab } from "./lab.mjs";
 
 const [WIDE, PHONE] = [{ width: 1280, height: 800 }, { width: 390, height: 844 }];
+// Their lessons have no figure.
+const EDITORS = ["whiteboard", "own-protocol"];
 
 // Runs in the page: the selectors whose first visible element is missing, or is not whole on the first screen.
 function outOfSight(selectors) {
@@ -25,8 +27,10 @@ async function assertInSight(page, ...selectors) {
   }
 }
 
-// Waits until the tab has answered its first question, and returns the answer.
-async function answerTo(page, [first, ...others], side) {
+// Waits until a view has answered its first question, and returns the answer. The list has all others, of both kinds.
+async function answerTo(page, questions, kind, side) {
+  const [first] = questions[kind];
+  const others = [...questions.check, ...questions.many].filter((question) => question !== first);
   const answer = await page.locator(`${side} .answer[data-done]`).innerText();
   const breakable = (text) => text.replaceAll("\u00a0", " ");
   assert.equal(breakable(await page.locator(`${side} .question:visible`).innerText()), first.text);
@@ -42,8 +46,8 @@ const CHECKS = {
     await assertInSight(page, ".stage .fit");
   },
 
-  async Check(page, { questions }) {
-    const answer = await answerTo(page, questions.check, ".side.check");
+  async "Model checking"(page, { questions }) {
+    const answer = await answerTo(page, questions, "check", ".side.check");
     assert.match(answer, /^(Yes, |Not .+, it can happen\.$)/);
     // The picture is at the end of a counterexample: of the answer, or of what a proof rests on.
     await page.locator(".stage-heading p.tone-lost").waitFor();
@@ -53,7 +57,7 @@ const CHECKS = {
   },
 
   async "Many runs"(page, { questions }) {
-    const answer = await answerTo(page, questions.many, ".many");
+    const answer = await answerTo(page, questions, "many", ".many");
     assert.match(answer, /\d/);
     assert.ok((await page.locator(".many-chart .many-dot").count()) >= 2, "the chart is empty");
     assert.ok((await page.locator(".many-chart .many-dot[data-varies]").count()) > 0, "all runs are alike");
@@ -62,19 +66,23 @@ const CHECKS = {
   },
 
   async "For real"(page) {
-    await page.locator(".wide-panel:visible :is(svg, table, button)").first().waitFor();
+    await page.locator(".wide-panel:visible :is(svg, table, button):not(.reality-switch *)").first().waitFor();
   },
 
   async Practice(page) {
     await page.locator(".practice li").first().waitFor();
     await assertInSight(page, ".practice li");
+    await page.locator(".interview-questions summary").first().waitFor();
   },
 
-  async Lesson(page) {
-    const pictures = page.locator(".wide-panel:visible :is(.illustration, .figure-picture)");
-    await pictures.first().scrollIntoViewIfNeeded();
-    await pictures.first().locator("svg").first().waitFor();
-    for (const button of await page.locator(".wide-panel .example :is(.steps, .options) > li > button:visible").all()) {
+  async Lesson(page, { slug }) {
+    await page.locator("#lesson .lesson-text").waitFor();
+    if (!EDITORS.includes(slug)) {
+      const picture = page.locator("#lesson .figure-picture").first();
+      await picture.scrollIntoViewIfNeeded();
+      await picture.locator("svg").first().waitFor();
+    }
+    for (const button of await page.locator("#lesson .example :is(.steps, .options) > li > button:visible").all()) {
       await button.dispatchEvent("click");
       // Each mark has found its label.
       await page.locator(".figure-mark:not([style])").first().waitFor({ state: "detached" });
@@ -86,22 +94,17 @@ const CHECKS = {
 // `note` gets each answer with its time.
 export async function checkTabs(page, lab, note) {
   await follow(page, "#/");
-  const card = page.locator(`.gallery ${cardOf(lab.slug)}`);
-  await page.emulateMedia({ reducedMotion: "no-preference" });
-  await card.hover();
-  // A prototype's card keeps its sketch.
-  if (!PROTOTYPES.includes(lab.slug)) {
-    await card.locator(".live svg:visible").first().waitFor();
-  }
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await card.click();
+  await page.locator(`.gallery ${cardOf(lab.slug)}`).click();
   await page.locator(".stage .fit svg").first().waitFor();
-  const [, ...names] = await page.getByRole("tab").allInnerTexts();
-  assert.equal(names.includes("Check"), lab.questions.check.length > 0);
-  for (const name of names) {
+  await isOn(page, "Learn");
+  assert.deepEqual(await page.getByRole("tab").allInnerTexts(), ["Learn", "Play", "Check", "Practice"]);
+  await tab(page, "Play");
+  await isOn(page, "Play");
+  const has = { "Model checking": lab.questions.check.length > 0, "For real": (await page.locator(".reality-switch").count()) > 0 };
+  for (const [name, check] of Object.entries(CHECKS).filter(([name]) => has[name] ?? true)) {
     const pressed = performance.now();
     await tab(page, name);
-    const answer = await CHECKS[name](page, lab);
+    const answer = await check(page, lab);
     if (answer) {
       note(`${lab.slug}, ${name}, ${((performance.now() - pressed) / 1000).toFixed(1)} s: ${answer}`);
     }

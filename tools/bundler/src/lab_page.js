@@ -90,7 +90,7 @@
     const note = () => (readAt = top());
     addEventListener("scroll", note);
     const keepForStory = () => {
-      if (!isOwn() || !app.querySelector('.lab[data-tab="story"]')) {
+      if (!isOwn() || !app.querySelector('.lab[data-tab="learn"]')) {
         lesson?.remove();
         tabs.disconnect();
       }

@@ -11,7 +11,7 @@ use crate::render;
 /// The picture of a moment, as HTML.
 pub fn picture(lab: &Entry, moment: &Moment, canvas: Canvas) -> String {
     let (now, width) = (moment.run.playhead().at, canvas.width as u32);
-    let scene = Scene { now, width, is_thumb: false, is_still: true, callbacks: Callbacks::idle() };
+    let scene = Scene { now, width, is_still: true, callbacks: Callbacks::idle() };
     render::text((lab.picture)(moment.run.machine(), &scene, moment.topic))
 }
 

@@ -8,7 +8,6 @@ use std::cell::{Cell, RefCell};
 use kernel::Run;
 use lab_kit::Entry;
 use lab_kit::article::figure::Figure;
-use lab_kit::guide::Stop;
 use lab_kit::view::lesson::{Code, Example, Note, Page, Place, draw};
 use labs::terms::{Told, pieces};
 use widgets::tag;
@@ -73,7 +72,6 @@ impl Page for Static {
         match place {
             Place::Lab(slug) => format!("lab/{slug}/"),
             Place::Lesson(slug) => format!("lab/{slug}/#problem"),
-            Place::Stop(stop) => format!("#/lab/{own}?story={stop}"),
             Place::Run(link) => format!("#/lab/{own}?{link}"),
             Place::Terms => "#/terms".to_owned(),
         }
@@ -81,13 +79,6 @@ impl Page for Static {
 
     fn title(&self, slug: &str) -> Option<&'static str> {
         Some(labs::listed(slug)?.card.title)
-    }
-
-    fn picture(&self, stop: usize) -> Html {
-        let stops = &self.lab.guide.story[..stop];
-        let last = stops[stop - 1];
-        let shown = Stop::reach(self.lab, stops).map(|(run, _)| (run, last.topic()));
-        self.still(&stop.to_string(), last.say.to_owned(), shown).into()
     }
 
     fn example(&self, example: Example) -> Html {
@@ -108,6 +99,14 @@ impl Page for Static {
 
     fn to_section(&self, id: &'static str) -> Tag {
         tag!(a, href: format!("lab/{}/#{id}", self.lab.card.slug))
+    }
+
+    fn to_practice(&self) -> Tag {
+        tag!(a, href: format!("#/lab/{}?tab=practice", self.lab.card.slug))
+    }
+
+    fn has_interview(&self) -> bool {
+        true
     }
 }
 

@@ -39,7 +39,7 @@ pub fn opening(lab: &Entry) -> Result<Tag, String> {
     let fit = tag!(div, class: "fit", role: "img", "aria-label": lab.summary(run.machine()));
     let stage = tag!(div, class: "stage").child(fit.children(pictures));
     let scenery = tag!(div, class: "scenery").child(stage);
-    Ok(tag!(div, class: "lab", "data-tab": "story").child(side).child(scenery))
+    Ok(tag!(div, class: "lab", "data-tab": "learn").child(side).child(scenery))
 }
 
 /// A run's picture for a laptop and for a phone. The style sheet shows one of the two. Their ids begin with `name`.
@@ -52,7 +52,7 @@ pub fn pictures(
 ) -> [Tag; 2] {
     [("for-wide", widths[0]), ("for-narrow", widths[1])].map(|(class, width)| {
         let (now, callbacks) = (run.playhead().at, Callbacks::idle());
-        let scene = Scene { now, width, is_thumb: false, is_still: true, callbacks };
+        let scene = Scene { now, width, is_still: true, callbacks };
         let picture = render::text((lab.picture)(run.machine(), &scene, topic));
         let picture = with_own_ids(&picture, &format!("{name}-{class}"));
         tag!(div, class: class, inert: true).child(Html::from_html_unchecked(picture.into()))

@@ -36,10 +36,10 @@ struct Moment {
     topic: Option<&'static str>,
 }
 
-/// Every stop of the story, and all things to try.
+/// Every stop of the story.
 fn stops(entry: &Entry) -> impl Iterator<Item = Moment> {
     let story = (1..=entry.guide.story.len()).map(|count| &entry.guide.story[..count]);
-    story.chain(entry.guide.tries.chunks(1)).map(|stops| {
+    story.map(|stops| {
         let last = stops[stops.len() - 1];
         let (run, _) = Stop::reach(entry, stops).expect("every stop is reached");
         Moment { name: last.say.to_owned(), run, topic: last.topic() }
@@ -58,9 +58,9 @@ fn presets(entry: &Entry) -> impl Iterator<Item = Moment> {
 }
 
 /// What the page would show of a run, as XML.
-fn draw(entry: &Entry, run: &Run, topic: Option<&str>, width: u32, is_thumb: bool) -> String {
+fn draw(entry: &Entry, run: &Run, topic: Option<&str>, width: u32) -> String {
     let now = run.playhead().at;
-    let scene = Scene { now, width, is_thumb, is_still: true, callbacks: Callbacks::idle() };
+    let scene = Scene { now, width, is_still: true, callbacks: Callbacks::idle() };
     let html = render::text((entry.picture)(run.machine(), &scene, topic));
     // HTML does not close a field.
     let closed = |part: &str| {
@@ -162,7 +162,7 @@ fn judge_half(half: usize) {
         for Moment { name, run, topic } in presets(entry).chain(stops(entry)) {
             for width in WIDTHS {
                 let what = format!("{} · {name} · {width} pixels", entry.card.slug);
-                let xml = draw(entry, &run, topic, width, false);
+                let xml = draw(entry, &run, topic, width);
                 let page = Document::parse(&xml).unwrap_or_else(|why| panic!("{what}: {why}"));
                 let [picture] = pictures(&page)[..] else { panic!("{what}: not one picture") };
                 // A picture with something to press in it is a group, or nobody would find that.
@@ -216,21 +216,6 @@ fn a_shape_is_found_outside_wherever_its_place_is_written() {
     assert_eq!(count("<svg width='50' height='50'><rect width='500' height='1'/></svg>"), 0);
 }
 
-#[test]
-fn small_pictures_have_no_controls() {
-    for entry in labs::entries() {
-        let xml = draw(entry, &run(entry, &entry.presets[0], 2_000), None, 320, true);
-        let page = Document::parse(&xml).unwrap();
-        assert_eq!(pictures(&page).len(), 1, "{}", entry.card.slug);
-        for node in page.descendants() {
-            let is_control = ["button", "input", "select", "a"].contains(&node.tag_name().name())
-                || node.has_attribute("tabindex");
-            let is_inert = node.ancestors().skip(1).any(|around| around.has_attribute("inert"));
-            assert!(!is_control || is_inert, "{}: {node:?}", entry.card.slug);
-        }
-    }
-}
-
 /// The sentences in large bold letters, each with whether a story can hide it.
 fn headlines(html: &str) -> Vec<(String, bool)> {
     let page = Document::parse(html).expect("a picture is well formed");
@@ -256,9 +241,9 @@ fn a_headline_that_the_next_stop_takes_back_is_a_caption() {
             entry.guide.story.iter().enumerate().filter(|(_, it)| it.scene().is_none())
         {
             let (mut run, directions) = Stop::reach(entry, &entry.guide.story[..=nth]).unwrap();
-            let last = headlines(&draw(entry, &run, stop.topic(), WIDTHS[1], false));
+            let last = headlines(&draw(entry, &run, stop.topic(), WIDTHS[1]));
             run.seek(directions.first).unwrap();
-            let first = headlines(&draw(entry, &run, stop.topic(), WIDTHS[1], false));
+            let first = headlines(&draw(entry, &run, stop.topic(), WIDTHS[1]));
             let old = first
                 .into_iter()
                 .filter(|it| directions.has_old_captions() && !it.1 && !last.contains(it));
@@ -331,7 +316,6 @@ fn each_stop_moves_within_a_second() {
                 let scene = Scene {
                     now: run.playhead().at,
                     width: WIDTHS[1],
-                    is_thumb: false,
                     is_still: false,
                     callbacks: Callbacks::idle(),
                 };

@@ -59,7 +59,7 @@ const STEPS: &str = "page_steps";
 /// What is wanted only once that page is here.
 const OF_PAGE: [&str; 5] = [STEPS, CONTROLS, "page_check", "page_lesson", "page_space_time"];
 
-/// The tab *Many runs*. It is also a visit of its own, since the page *Compare* shares much of its code.
+/// Many runs, on the tab *Check*. It is also a visit of its own, since the page *Compare* shares much of its code.
 const MANY: &str = "page_many";
 
 /// The pages that count as several visits, so that no large bundle comes with a small part that they need.

@@ -46,6 +46,7 @@ const MAIN_PATHS: [&[&str]; 3] = [
         "usage",
         "presses",
         "fix_it",
+        "way",
         "interview",
         "interview_board",
         "on_call",

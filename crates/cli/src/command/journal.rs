@@ -15,7 +15,7 @@ use labs_network::chat::replay;
 /// Check the journal of a real chat against the model and its properties.
 ///
 /// The journal lists every message that a page sent and received. The button “Save the journal”
-/// writes it, on the tab For real of the chat lab.
+/// writes it, in the chat lab, under For real in Play.
 ///
 /// Exit codes: 0 when the journal is consistent and all properties hold, 1 when not, 64 when the file
 /// is not a journal.

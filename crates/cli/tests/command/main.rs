@@ -111,7 +111,7 @@ fn what_clap_refuses_is_bad_input() {
     }
 }
 
-/// Asserts that the recording of a lab's tab *For real* has a row with these cells.
+/// Asserts that the recording of a lab's *For real* has a row with these cells.
 fn is_recorded(recording: &str, cells: &[String]) {
     let row = cells.join(" | ");
     assert!(recording.lines().any(|line| line == row), "the lab’s recorded.txt lacks: {row}");

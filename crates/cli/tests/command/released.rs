@@ -19,11 +19,12 @@ const FLAGS: [&str; 8] = [
     include_str!("../released/bca53e20/flags.txt"),
 ];
 /// Links with a task, each with the exit code of `faultline judge`.
-const TASKS: [&str; 4] = [
+const TASKS: [&str; 5] = [
     include_str!("../released/d4c6b59/tasks.tsv"),
     include_str!("../released/d0872f40/tasks.tsv"),
     include_str!("../released/cbc77f03/tasks.tsv"),
     include_str!("../released/2d6ad6df/tasks.tsv"),
+    include_str!("../released/c9d8a648/tasks.tsv"),
 ];
 /// Commands on the files of that release, each with the keys that it prints.
 const KEYS: &str = include_str!("../released/cbc77f03/keys.tsv");

@@ -13,10 +13,10 @@
 //! | [`examination`] | the search or measurement behind their verdicts |
 //! | [`check`] | small systems, budgets, counterexamples, grids, trials |
 //! | [`measure`] | formulas and tables of many runs |
-//! | [`question`] | the questions of *Check* and *Many runs* |
+//! | [`question`] | the questions of *Check* |
 //! | [`answer`] | their searches, charts and sentences |
 //! | `view` | pictures: the shared stage, the space-time diagram and the lesson |
-//! | [`web`] | browser interfaces for the tab *For real* |
+//! | [`web`] | browser interfaces for *For real*, in *Play* |
 //! | [`testing`] | helpers for a lab's unit tests |
 
 pub mod answer;

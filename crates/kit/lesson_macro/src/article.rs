@@ -71,7 +71,6 @@ impl Writer<'_> {
             }
             Kind::Link(target) => &format!("a {}", Links::address(target)?),
             Kind::List(Some(first)) => &format!("ol {first}"),
-            Kind::Picture(stop) => &format!("story {stop}"),
             Kind::Strong => "strong",
             Kind::Emphasis => "em",
             Kind::Heading(..=3) => "h3",

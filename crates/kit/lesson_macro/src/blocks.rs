@@ -42,7 +42,7 @@ pub fn read<'a>(nodes: impl IntoIterator<Item = &'a Node>) -> Result<Vec<Block>,
             }
             _ => {
                 let what = "this section has only plain text, because other pages show it too. \
-                            Move a picture, table, fold or block of code to “How it works”.";
+                            Move a table, fold or block of code to “How it works”.";
                 return Err(Mistake::at(node.line, what));
             }
         }

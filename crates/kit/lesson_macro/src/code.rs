@@ -13,15 +13,11 @@ pub fn constants(lesson: &Lesson, file: &Path) -> String {
     let systems = lesson.systems.iter().map(system).collect::<Vec<_>>().join(", ");
     let named = named_sources(lesson);
     let file = file.to_string_lossy();
-    let checks: String =
-        lesson.stops.iter().map(|&(stop, line)| check(stop, &file, line)).collect();
     // By `include_bytes!`, cargo learns that the crate depends on the file. Nothing uses these bytes.
     format!(
         "const _: &[u8] = include_bytes!({file:?});
 
         pub const TITLE: &str = {title:?};
-
-        {checks}
 
         pub const LESSON: lab_kit::Lesson =
             lab_kit::Lesson {{ article: {article:?}, sources: &[{sources}] }};
@@ -52,14 +48,6 @@ pub fn constants(lesson: &Lesson, file: &Path) -> String {
 
 fn source(Source { title, url, .. }: &Source) -> String {
     format!("lab_kit::Source {{ title: {title:?}, url: {url:?} }}")
-}
-
-/// Only the compiler knows how long the story is, so the code checks the stop.
-fn check(stop: usize, file: &str, line: usize) -> String {
-    let message = format!("{file}:{line}: the story has no stop {stop}.");
-    format!(
-        "const _: () = assert!({stop} <= super::story::GUIDE.story.len(), \"{{}}\", {message:?});"
-    )
 }
 
 fn system(system: &System) -> String {

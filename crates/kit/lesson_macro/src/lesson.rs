@@ -21,8 +21,6 @@ pub struct Lesson {
     pub sources: Vec<Source>,
     /// A lab's slug, and why to go there.
     pub next: Vec<(String, String)>,
-    /// Each stop of the story that has a picture, with its line.
-    pub stops: Vec<(usize, usize)>,
 }
 
 #[derive(Debug, PartialEq)]
@@ -58,10 +56,6 @@ pub fn read(nodes: &[Node], links: Links<'_>) -> Result<Lesson, Mistake> {
     let all: Vec<_> = nodes.iter().flat_map(Node::all).collect();
     one_title_for_each_name(&all)?;
     let fixed = |heading| blocks::read(sections.whole(heading));
-    let stop = |node: &&Node| match node.kind {
-        markdown::Kind::Picture(stop) => Some((stop, node.line)),
-        _ => None,
-    };
     Ok(Lesson {
         title: prose(&blocks::read([title])?[0])?,
         article: article::write(&sections, links)?,
@@ -74,7 +68,6 @@ pub fn read(nodes: &[Node], links: Links<'_>) -> Result<Lesson, Mistake> {
             .collect::<Result<_, _>>()?,
         sources: Section::of(&fixed("Sources")?).points(listed_source)?,
         next: Section::of(&fixed("What to do next")?).points(|point| next_lab(point, links))?,
-        stops: all.iter().filter_map(stop).collect(),
     })
 }
 

@@ -39,8 +39,6 @@ pub enum Kind {
     Sequence,
     /// A block of code in the language `figure`, which plays the list above it.
     Figure,
-    /// A stop of the story, counted from 1. Its children are the caption.
-    Picture(usize),
     /// `<details>`. Its first child is the summary.
     Fold,
     Summary,
@@ -136,7 +134,7 @@ impl Reader<'_> {
             Event::End(_) if self.last().kind == Kind::Fold => {
                 return Err(Mistake::at(self.last().line, FOLD));
             }
-            Event::End(_) => self.end()?,
+            Event::End(_) => self.end(),
             Event::Text(text)
                 if matches!(self.last().kind, Kind::Listing | Kind::Sequence | Kind::Figure) =>
             {
@@ -188,10 +186,9 @@ impl Reader<'_> {
             Tag::Link { link_type, dest_url, id, .. } => {
                 Kind::Link(self.target(link_type, &dest_url, &id, line)?)
             }
-            Tag::Image { dest_url, .. } => {
-                let stop = dest_url.strip_prefix("story:").and_then(|stop| stop.parse().ok());
-                let what = "the page shows no picture but those of the story. Write `![Caption](story:3)` for stop 3.";
-                Kind::Picture(stop.filter(|&it| it > 0).ok_or(Mistake::at(line, what))?)
+            Tag::Image { .. } => {
+                let what = "the page shows no picture from a file. Write a block `figure`.";
+                return Err(Mistake::at(line, what));
             }
             _ => {
                 let what = "the page shows no struck text. Remove the marks, or write `\\~`.";
@@ -212,22 +209,10 @@ impl Reader<'_> {
         }
     }
 
-    /// Ends the latest node. A picture takes the place of its paragraph.
-    fn end(&mut self) -> Result<(), Mistake> {
-        let mut node = self.open.pop().expect("what ends has begun");
-        if let Some(picture) = node.children.iter().find(|it| matches!(it.kind, Kind::Picture(_))) {
-            let refuse = |what: &str| Err(Mistake::at(picture.line, what));
-            if node.kind == Kind::Paragraph && node.children.len() == 1 {
-                if picture.plain().trim().is_empty() {
-                    return refuse("a caption says what to see: `![Caption](story:3)`.");
-                }
-                node = node.children.remove(0);
-            } else if node.kind == Kind::Paragraph || node.children.iter().any(Node::is_inline) {
-                return refuse("a picture stands alone. Put it between empty lines.");
-            }
-        }
+    /// Ends the latest node.
+    fn end(&mut self) {
+        let node = self.open.pop().expect("what ends has begun");
         self.last().children.push(node);
-        Ok(())
     }
 
     /// A block of HTML: a comment, or one end of a fold.
@@ -239,9 +224,11 @@ impl Reader<'_> {
             let title = title.filter(|it| !it.is_empty()).ok_or(Mistake::at(line, FOLD))?;
             self.open.extend([Node::new(Kind::Fold, line), Node::new(Kind::Summary, line)]);
             self.push(title, line);
-            self.end()
+            self.end();
+            Ok(())
         } else if html == "</details>" && self.last().kind == Kind::Fold {
-            self.end()
+            self.end();
+            Ok(())
         } else if html.starts_with("<!--") && html.find("-->") == Some(html.len() - 3) {
             Ok(())
         } else {

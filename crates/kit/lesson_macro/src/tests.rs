@@ -326,7 +326,6 @@ fn a_section_of_another_form_is_told_its_form() {
         ("- Resend.\n\n  Again.", 32, "a point has one paragraph"),
         ("- [Resend](https://example.org).", 30, "Move it to `## Sources`"),
         ("| a |\n| - |", 30, "only plain text"),
-        ("![Resend](story:1)", 30, "only plain text"),
     ] {
         assert_refused(edited(point, text), line, words);
     }
@@ -356,33 +355,6 @@ fn what_the_page_cannot_show_is_refused() {
     ] {
         assert_refused(edited("Messages get lost.", text), 9, words);
     }
-}
-
-#[test]
-fn a_picture_has_its_place_and_its_line() {
-    let file = edited("resends. The", "resends.\n\n![A `resend`.](story:2)\n\nThe")
-        .replace("arrive.\n", "arrive.\n\n![It arrives.](story:5)\n\n");
-    let article = article(&file);
-    for place in [
-        "{p:A client resends.}{story 2:A {code:resend}.}{p:The “server”",
-        "{li:A request must arrive.}}{story 5:It arrives.}{ul:{li:A duplicate",
-    ] {
-        assert!(article.contains(place), "{article}");
-    }
-    assert_eq!(lesson(file).unwrap().stops, [(2, 7), (5, 23)]);
-}
-
-#[test]
-fn a_misplaced_picture_is_told_its_form() {
-    for (text, line, words) in [
-        ("Messages get lost.\n\n![Lost](story:0)", 11, "Write `![Caption](story:3)`"),
-        ("Messages get lost. ![Lost](story:1)", 9, "stands alone"),
-        ("Messages get lost.\n\n![Lost](story:1) and more", 11, "stands alone"),
-        ("Messages get lost.\n\n![](story:1)", 11, "says what to see"),
-    ] {
-        assert_refused(edited("Messages get lost.", text), line, words);
-    }
-    assert_refused(edited("twice.", "twice.\n  ![Twice](story:1)"), 14, "stands alone");
 }
 
 #[test]

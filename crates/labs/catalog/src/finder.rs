@@ -2,7 +2,8 @@
 //!
 //! Each word of a search must begin a word of an entry. Letter case, hyphens and the ending of a long word do not
 //! matter, and neither do the words that make a question. Typing mistakes are forgiven only where nothing else is
-//! found, so a correct search gets no strays.
+//! found, so a correct search gets no strays. A whole word ranks before the start of one, and an acronym before the
+//! ordinary word of the same letters. A search for “REST” does not find “the rest” at all.
 
 use crate::path::LEVELS;
 use crate::terms::Term;
@@ -53,6 +54,8 @@ struct Field {
     words: Vec<String>,
     /// Neighbouring words joined, so that "btree" finds "B-tree".
     pairs: Vec<String>,
+    /// The words that it writes as acronyms, in small letters.
+    acronyms: Vec<String>,
 }
 
 /// The result of a search.
@@ -65,18 +68,44 @@ pub struct Ranking {
 
 /// Searches entries. A search without words finds them all.
 pub fn rank(entries: &[Entry], search: &str) -> Ranking {
-    let wanted = words(search);
-    let places = |forgives| {
-        let score = |(place, entry): (usize, &Entry)| {
-            Some((Reverse(entry.score(&wanted, forgives)?), place))
-        };
-        let mut found: Vec<_> = entries.iter().enumerate().filter_map(score).collect();
-        found.sort_unstable();
-        found.into_iter().map(|(_, place)| place).collect::<Vec<_>>()
-    };
-    let exact = places(false);
+    let exact = places(entries, search, false);
     let is_corrected = exact.is_empty();
-    Ranking { places: if is_corrected { places(true) } else { exact }, is_corrected }
+    Ranking {
+        places: if is_corrected { places(entries, search, true) } else { exact },
+        is_corrected,
+    }
+}
+
+/// The entries that a search finds, best first, and then the others.
+pub fn best_first(entries: &[Entry], search: &str) -> Vec<usize> {
+    let mut places = places(entries, search, false);
+    let others = Vec::from_iter((0..entries.len()).filter(|place| !places.contains(place)));
+    places.extend(others);
+    places
+}
+
+fn places(entries: &[Entry], search: &str, forgives: bool) -> Vec<usize> {
+    let wanted = Wanted::of(search);
+    let score =
+        |(place, entry): (usize, &Entry)| Some((Reverse(entry.score(&wanted, forgives)?), place));
+    let mut found: Vec<_> = entries.iter().enumerate().filter_map(score).collect();
+    found.sort_unstable();
+    found.into_iter().map(|(_, place)| place).collect()
+}
+
+/// The words of a search.
+struct Wanted {
+    words: Vec<String>,
+    /// Those that were typed as acronyms. Several words in capitals alone have none.
+    acronyms: Vec<String>,
+}
+
+impl Wanted {
+    fn of(search: &str) -> Wanted {
+        let words = words(search);
+        let is_shouted = words.len() > 1 && !search.contains(char::is_lowercase);
+        Wanted { words, acronyms: if is_shouted { Vec::new() } else { acronyms(search) } }
+    }
 }
 
 /// The entries of all labs, in the order of [`LABS`].
@@ -114,10 +143,21 @@ impl Entry {
 
     /// Whether a search finds it without forgiving a typing mistake.
     pub fn matches(&self, search: &str) -> bool {
-        self.score(&words(search), false).is_some()
+        self.score(&Wanted::of(search), false).is_some()
     }
 
-    fn score(&self, wanted: &[String], forgives: bool) -> Option<usize> {
+    /// Whether it has an acronym. A title may be half typed, and keywords have no capitals.
+    fn has_acronym(&self, acronym: &String) -> bool {
+        let [title, keywords, text] = &self.0;
+        title.grade(acronym, false).is_some()
+            || keywords.grade(acronym, false) == Some(0)
+            || text.acronyms.contains(acronym)
+    }
+
+    fn score(&self, Wanted { words: wanted, acronyms }: &Wanted, forgives: bool) -> Option<usize> {
+        if !acronyms.iter().all(|acronym| self.has_acronym(acronym)) {
+            return None;
+        }
         if wanted.is_empty() {
             return Some(0);
         }
@@ -137,14 +177,19 @@ impl Entry {
                 fields().find(|(field, _)| field.has_phrase(phrase)).map_or(0, |it| it.1[0]);
             points * phrase.len() + usize::from(self.0[0].words == phrase)
         };
-        Some(of_words + of_phrase(wanted).max(of_phrase(topic)))
+        let of_acronyms = topic.iter().filter(|word| self.0[2].acronyms.contains(word)).count();
+        Some(of_words + of_phrase(wanted).max(of_phrase(topic)) + of_acronyms)
     }
 }
 
 impl Field {
     fn new(text: &str) -> Field {
         let words = words(text);
-        Field { pairs: words.windows(2).map(<[String]>::concat).collect(), words }
+        Field {
+            pairs: words.windows(2).map(<[String]>::concat).collect(),
+            words,
+            acronyms: acronyms(text),
+        }
     }
 
     /// Whether it has these words in this order, or their plurals.
@@ -188,6 +233,17 @@ fn words(text: &str) -> Vec<String> {
         _ => letter.is_ascii() && !letter.is_ascii_alphanumeric(),
     });
     words.filter(|word| !word.is_empty()).map(str::to_ascii_lowercase).collect()
+}
+
+/// The words of three to five capitals in a text, in small letters and without the “s” of a plural.
+fn acronyms(text: &str) -> Vec<String> {
+    let words = text
+        .split(|letter: char| !letter.is_alphanumeric())
+        .map(|word| word.strip_suffix('s').unwrap_or(word));
+    let is_acronym = |word: &&str| {
+        (3..=5).contains(&word.len()) && word.bytes().all(|it| it.is_ascii_uppercase())
+    };
+    words.filter(is_acronym).map(str::to_ascii_lowercase).collect()
 }
 
 /// A word without an English ending, so that "idempotency" finds "idempotent".
@@ -246,6 +302,19 @@ mod tests {
         let entries = sections.map(|(title, text)| Entry::new(title, &[], &[text]));
         assert_eq!(rank(&entries, "how do I add a timeout").places, [1, 0]);
         assert_eq!(rank(&entries, "add").places, [0]);
+    }
+
+    #[test]
+    fn an_acronym_is_no_ordinary_word() {
+        let texts = ["It restarts.", "The rest waits.", "A REST call.", "Two ACLs and a cap."];
+        let entries = texts.map(|text| Entry::new("", &[], &[text]));
+        let places = |search| rank(&entries, search).places;
+        assert_eq!((places("REST"), places("rest")), (vec![2], vec![2, 1, 0]));
+        assert_eq!(
+            (places("ACL"), places("CAP"), places("THE REST WAITS")),
+            (vec![3], vec![], vec![1])
+        );
+        assert_eq!(found("RAFT"), found("raft"));
     }
 
     #[test]

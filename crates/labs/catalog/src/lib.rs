@@ -3,6 +3,7 @@
 //! Without the feature `all-labs` it has only the labs of the page that `cargo run` shows first.
 
 pub mod comparisons;
+pub mod exercises;
 pub mod finder;
 pub mod interview;
 #[cfg(feature = "all-labs")]

@@ -44,7 +44,7 @@ mod tests {
 
     #[test]
     fn one_lab_has_each_role_that_the_page_looks_for() {
-        for wanted in [Role::Hero(""), Role::CodeJudge, Role::DesignBoard] {
+        for wanted in [Role::Hero("", 1), Role::CodeJudge, Role::DesignBoard] {
             let labs = all().filter(|(_, role)| discriminant(role) == discriminant(&wanted));
             assert_eq!(labs.count(), 1, "{wanted:?}");
         }

@@ -18,6 +18,6 @@ lab_kit::chapter! {
     labs: [
         own_protocol::OwnProtocol => "javascript script code editor exercise maelstrom dslabs model checker \
             counterexample debugger unique ids broadcast counter crdt leader election register linearizable \
-            linearizability safety liveness invariant model checking",
+            linearizability paxos safety liveness invariant model checking",
     ],
 }

@@ -1,7 +1,7 @@
 //! The chapter *Traffic and caching*.
 //!
 //! The labs share their policies: `caching`, `delivery` and the crate `traffic_policies`. These know no lab
-//! and no view, so the tab *For real* can run them on real logs, workers and tabs.
+//! and no view, so *For real*, in Play, can run them on real logs, workers and tabs.
 
 // Some code serves only views or the other labs. The build that has everything finds what is dead.
 #![cfg_attr(not(all(feature = "view", feature = "all-labs")), allow(dead_code, unused_imports))]

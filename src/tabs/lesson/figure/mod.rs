@@ -6,6 +6,7 @@ mod view;
 
 use crate::guide::pointer;
 use crate::panels::actions::Buttons;
+use crate::quiz;
 use crate::session::{Autoplay, Msg, Session};
 use crate::shell::browser;
 use crate::ui::lab_ref::LabRef;
@@ -52,6 +53,8 @@ struct LiveFigure {
     /// Whether the reader has yet to be shown the step's text, or the reason for the answer.
     is_text_wanted: bool,
     guess: Option<Guess>,
+    /// Only the first guess counts for the quiz.
+    has_guessed: bool,
     topic: Option<&'static str>,
     buttons: Buttons,
     width: u32,
@@ -102,6 +105,7 @@ impl Component for LiveFigure {
             is_own: false,
             is_text_wanted: false,
             guess: None,
+            has_guessed: false,
             topic: None,
             buttons: Buttons::default(),
             width: 0,
@@ -138,6 +142,10 @@ impl Component for LiveFigure {
                 self.guess = Some(Guess { chosen, right: None });
                 self.is_text_wanted = true;
                 self.show(lab, 1, true);
+                if !std::mem::replace(&mut self.has_guessed, true) {
+                    let is_right = self.guess.is_some_and(|it| it.right == Some(chosen));
+                    quiz::note(lab.card.slug, quiz::TURN, is_right);
+                }
             }
             FigureMsg::Do(Msg::Typed(_)) => return false,
             FigureMsg::Do(msg) => self.act(msg),

@@ -104,7 +104,7 @@ impl LiveFigure {
             Some(Ok(session)) => {
                 let (run, callbacks) = (session.run(), self.callbacks.clone());
                 let (now, is_still) = (run.playhead().at, browser::is_motion_reduced());
-                let scene = Scene { now, width: self.width, is_thumb: false, is_still, callbacks };
+                let scene = Scene { now, width: self.width, is_still, callbacks };
                 (session.entry().picture)(run.machine(), &scene, self.topic)
             }
             Some(Err(why)) => tag!(p, role: "alert").text(why.clone()).into(),

@@ -50,7 +50,7 @@ impl Step {
             Step::FirstLabs => {
                 "hash ring, Snowflake, two-phase commit, queue, threads, WebSockets, chat, CDN, blog"
             }
-            Step::Companion => "the tab For real of chat and CDN",
+            Step::Companion => "the real chat and CDN",
             Step::AllLabs => "with the board, the interview and On call",
             Step::Optimised => "faster searches and measurements; npm installs its tools",
         }

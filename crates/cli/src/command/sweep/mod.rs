@@ -30,8 +30,7 @@ use super::{exercise, script};
 /// Simulate a lab under many seeds, and print its metrics and violated properties.
 ///
 /// Means have 95 % confidence intervals. Where a formula is known for a metric, its value stands
-/// below the metric. The same seeds give the same results, bit for bit, on the page's tab Many
-/// runs.
+/// below the metric. The same seeds give the same results, bit for bit, on the page's tab Check.
 ///
 /// Exit codes: 0 when every run was measured, even if properties were violated, 64 when the input cannot be
 /// used.
@@ -41,7 +40,7 @@ pub struct Sweep {
     #[arg(value_name = "LAB")]
     lab: String,
 
-    /// Answer one of the lab's questions, as the page's tab Many runs does. `faultline labs LAB`
+    /// Answer one of the lab's questions, as the page's tab Check does. `faultline labs LAB`
     /// lists them. A question brings its own settings, seeds and length.
     #[arg(long, value_name = "KEY", conflicts_with_all = [
         "from", "preset", "data", "script", "params", "loss", "doubling", "random_fault_every", "seeds",

@@ -25,7 +25,7 @@ const REPEATS_MAX: u32 = 99;
 
 /// Divide jobs among threads or processes, and measure how much faster that is.
 ///
-/// The jobs are those of the tab For real in the lab “Threads”: compute a picture, count primes,
+/// The jobs are those of For real, in Play, in the lab “Threads”: compute a picture, count primes,
 /// and wait. First, one thread does the whole job alone. Then several threads share it: each takes
 /// the next part when it has finished one. With --processes, several processes do the same. They
 /// share no memory, so parts and results are copied through pipes. Every run must have the same

@@ -51,7 +51,7 @@ fn cell<'a>(cells: &'a [Value], program: &str, level: &str) -> &'a Value {
     found.unwrap_or_else(|| panic!("no cell for {program} at {level}"))
 }
 
-/// Asserts that the lab's tab *For real* shows what a database does at each level. The words lead to the database.
+/// Asserts that the lab's *For real* shows what a database does at each level. The words lead to the database.
 fn does_as_recorded(database: &str, words: &str) {
     let recording = include_str!("../../../../labs/databases/src/isolation/recorded.txt");
     let programs: Vec<&str> = recording.lines().nth(2).unwrap().split(" | ").skip(2).collect();

@@ -1,4 +1,4 @@
-//! The sections of a lesson that are free Markdown: paragraphs, lists, tables, code, folds and pictures.
+//! The sections of a lesson that are free Markdown: paragraphs, lists, tables, code, folds and figures.
 //!
 //! `lesson_macro` writes them as one text, with control characters around each element. A tree of constants would
 //! add kilobytes of pointers to the code of each lab.
@@ -13,9 +13,9 @@ const CLOSE: char = '\u{3}';
 /// An element, or text.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Node {
-    /// As in HTML, or `lab`, `story`, `sequence`, `figure` or `exercise`. Text has no name.
+    /// As in HTML, or `lab`, `sequence`, `figure` or `exercise`. Text has no name.
     pub name: &'static str,
-    /// The text itself, a section's title, a link's target, a list's first number or a picture's stop.
+    /// The text itself, a section's title, a link's target or a list's first number.
     pub value: &'static str,
     /// What it holds.
     pub children: Vec<Node>,
@@ -77,12 +77,12 @@ mod tests {
 
     #[test]
     fn elements_nest_and_keep_their_texts_and_values() {
-        let text = "<section A b|<p|One <code|x y> two><story 3|>><section C|>";
+        let text = "<section A b|<p|One <code|x y> two><ol 3|>><section C|>";
         let text = text.replace('<', "\u{1}").replace('|', "\u{2}").replace('>', "\u{3}");
         let nodes = read(&mut &*text.leak());
         let [first, second] = &nodes[..] else { panic!("{nodes:?}") };
         assert_eq!((first.value, second.value, &*first.text()), ("A b", "C", "One x y two"));
         assert_eq!(first.all("code")[0].text(), "x y");
-        assert_eq!(first.all("story")[0].value, "3");
+        assert_eq!(first.all("ol")[0].value, "3");
     }
 }

@@ -119,18 +119,14 @@ impl Work for Measuring {
         };
         let limit = price.and_then(|price| Some(price.limit?.write(price.quantity)));
         let targets = Vec::from_iter([target.write(quantity)].into_iter().chain(limit)).join(" · ");
-        let measured = own.map(|row| match &*row.price {
-            "" => row.value.clone(),
-            price => format!("{} ({price})", row.value),
-        });
+        let figures = own
+            .into_iter()
+            .flat_map(|row| [format!("{}: {}", quantity.title, row.value), row.price.clone()]);
+        let figures = Vec::from_iter(figures.filter(|figure| !figure.is_empty()));
         let runs = counted(u64::from(self.done) / rows.len() as u64, "run");
         Report {
             standing,
-            headline: format!(
-                "Measured: {}. It {}.",
-                measured.unwrap_or_default(),
-                standing.label()
-            ),
+            headline: format!("It {} ({}).", standing.label(), figures.join(" · ")),
             scope: format!(
                 "The target is “{targets}”. For {}: the mean of {runs}, on the same seeds.",
                 self.system

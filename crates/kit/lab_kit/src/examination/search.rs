@@ -100,9 +100,9 @@ impl Work for Searching {
         let headline = match (standing, &findings.end) {
             (Standing::Harmed, _) => format!("Yes. Here is a counterexample of {steps}."),
             (Standing::Violated, _) if is_complete && harm.is_none() => {
-                format!("No, but something else breaks, in {steps}.")
+                format!("No, but another property is violated, in {steps}.")
             }
-            (Standing::Violated, _) => format!("Something else breaks, in {steps}."),
+            (Standing::Violated, _) => format!("Another property is violated, in {steps}."),
             (Standing::Tolerated, _) => {
                 format!("Yes, but nothing else breaks in all {states} states.")
             }
@@ -115,7 +115,7 @@ impl Work for Searching {
         let smaller = &self.system.smaller;
         let limits = [
             (!smaller.is_empty())
-                .then(|| format!("Reduced for the search: {}.", smaller.join(" · "))),
+                .then(|| format!("The search has other settings: {}.", smaller.join(" · "))),
             self.search.not_tried(self.entry),
         ];
         Report {

@@ -32,15 +32,21 @@ impl System {
         }
         let own = Recipe { params: params.to_vec(), ..Recipe::default() };
         let is_by_hand = entry.machine(&own, None).is_ok_and(|it| entry.waits_for_user(&*it));
+        let is_preset = entry.presets.iter().any(|preset| {
+            let mut values = entry.params.iter().zip(entry.recipe(preset).params).zip(params);
+            values.all(|((param, value), own)| {
+                value == *own || spec.sets(entry, param.key) || param.key == entry.play.today
+            })
+        });
         let (opening, mut kept, mut smaller) = (entry.opening_params(), Vec::new(), Vec::new());
         let count = params.len() - usize::from(!entry.play.by_hand_params.is_empty());
         for (nth, param) in entry.params.iter().enumerate().take(count) {
             let is_of_scene = pairs(scene).any(|(key, _)| key == param.key)
                 || entry.check.coverage.size.contains(&param.key);
-            // The size and workload of a preset that plays by itself are not the learner's choice.
+            // The size and workload of a preset, or of a run that plays by itself, are not the learner's choice.
             let is_changed = params[nth] != opening[nth]
                 && param.key != entry.play.today
-                && (is_by_hand || !is_of_scene);
+                && (is_by_hand && !is_preset || !is_of_scene);
             let is_number = matches!(param.range, Range::Linear(..) | Range::Log(..));
             if spec.sets(entry, param.key) || is_changed {
                 if !spec.sets(entry, param.key) && recipe.params[nth] != params[nth] {

@@ -19,6 +19,8 @@ pub struct FixSpec {
     pub form: Form,
     /// Two to four choices, in no telltale order.
     pub choices: &'static [Choice],
+    /// The heading, or a sentence, at which the lesson explains the right choice.
+    pub lesson_at: &'static str,
     /// What judges them.
     pub judge: Judge,
 }
@@ -93,8 +95,12 @@ impl Form {
 
 impl FixSpec {
     /// That of a lab without the steps.
-    pub const NONE: FixSpec =
-        FixSpec { form: Form::Repair, choices: &[], judge: Judge::Proof(Proof::NONE) };
+    pub const NONE: FixSpec = FixSpec {
+        form: Form::Repair,
+        choices: &[],
+        lesson_at: "",
+        judge: Judge::Proof(Proof::NONE),
+    };
 
     /// Whether a choice or the naive version sets a parameter, by its key.
     pub(crate) fn sets(&self, entry: &Entry, key: &str) -> bool {
@@ -126,6 +132,11 @@ impl FixSpec {
             Judge::Proof(proof) => proof.question,
             Judge::Measurement(measurement) => measurement.question,
         }
+    }
+
+    /// Whether no choice ends the harm safely, so that the harm of a run says nothing against a choice.
+    pub fn is_harm_unavoidable(&self) -> bool {
+        matches!(self.judge, Judge::Proof(proof) if !proof.unavoidable.is_empty())
     }
 
     /// Whether a choice answers the question of *Fix it*, given its verdict and whether the fault did harm under it.

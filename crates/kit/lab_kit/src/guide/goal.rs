@@ -15,7 +15,7 @@ pub enum Goal<'a> {
     See(&'a str),
     /// It does not break this law, or does not show this situation.
     Keep(&'a str),
-    /// A figure at its end, or else a metric as *Many runs* measures one seed, is at most this.
+    /// A figure at its end, or else a metric as *Check* measures one seed, is at most this.
     AtMost(&'a str, f64),
     /// The same is at least this.
     AtLeast(&'a str, f64),
@@ -330,7 +330,7 @@ impl<'a> Spread<'a> {
     }
 }
 
-/// A metric of a recipe, by its key, as *Many runs* measures one seed.
+/// A metric of a recipe, by its key, as *Check* measures one seed.
 ///
 /// # Errors
 /// When the recipe makes no machine, or the lab has no such metric.

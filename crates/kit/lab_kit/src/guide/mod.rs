@@ -1,4 +1,4 @@
-//! How a lab teaches, as plain data beside its presets: a story, things to try, challenges, and what comes next.
+//! How a lab teaches, as plain data beside its presets: a story, challenges, and what comes next.
 //!
 //! A stop is reached by scenes, actions and what the log says, so it survives a change of timing. A task is judged
 //! from a recipe alone, under fixed seeds, so the page and the command line agree.
@@ -36,17 +36,15 @@ use crate::Source;
 /// How a lab teaches.
 #[derive(Clone, Copy, Debug)]
 pub struct Guide {
-    /// Five to seven moments of real runs. They answer the lab's question.
+    /// Four to eight moments of real runs. They stop at the harm, or [ask](Go::Ask) before they tell a fix.
     pub story: &'static [Stop],
-    /// The five terms that its primary source and an interviewer would use, separated by commas. The story says each.
-    /// The choice is model-labelled.
+    /// The five terms that its primary source and an interviewer would use, separated by commas. The story or
+    /// *Fix it* says each. The choice is model-labelled.
     pub key_terms: &'static str,
     /// What happened in the story and why it matters, in a sentence or two.
     pub ending: &'static str,
     /// Three sentences to remember.
     pub remember: &'static [&'static str],
-    /// *Try this*: each stop sets its own scene.
-    pub tries: &'static [Stop],
     /// At least three challenges, the easiest first.
     pub challenges: &'static [Challenge],
     /// What protects the system where *Break it* breaks no law. The first one that applies is shown.
@@ -68,7 +66,6 @@ impl Guide {
         key_terms: "",
         ending: "",
         remember: &[],
-        tries: &[],
         challenges: &[],
         safeguards: &[],
         paced: &[],

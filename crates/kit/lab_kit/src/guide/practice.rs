@@ -3,11 +3,9 @@
 use super::{Challenge, Scenario};
 use crate::Entry;
 
-/// Titles, what a solution must cope with, and what a lab shows during a task.
+/// What a solution must cope with, and what a lab shows during a task.
 #[derive(Clone, Copy, Debug)]
 pub struct Practice {
-    /// The title of each line of *Try this*, in their order.
-    pub tries: &'static [&'static str],
     /// The workload and the faults that the solution of a task must cope with.
     pub scenario: Scenario,
     /// The [topic](super::Look::Topic) whose picture shows the judged figures of a whole run. Such a run is not
@@ -22,7 +20,6 @@ pub struct Practice {
 impl Practice {
     /// The defaults.
     pub const NONE: Practice = Practice {
-        tries: &[],
         scenario: Scenario::new("", &[]),
         task_topic: None,
         guess_topics: &[],

@@ -45,8 +45,9 @@ pub enum Go {
     Rest,
     /// What came before is skipped: the page begins to show the run here.
     Skip,
-    /// Opens a tab: `check`, `many`, `real`, or `compare`. `many=…` is an experiment as an address has it.
-    Tab(&'static str),
+    /// This stop, or a later one, tells how to fix the harm. So the reader first gets this sentence on the harm, and
+    /// the choices of *Fix it*, beside the picture of the stop before.
+    Ask(&'static str),
     /// The step just reached is the stop's main event. Without this, its last step is.
     Main,
     /// From here the stop is shown by the clock, at so many seconds of virtual time in a second: to compare
@@ -102,9 +103,9 @@ impl Stop {
         if let Look::Topic(topic) = self.look { Some(topic) } else { None }
     }
 
-    /// The tab that it opens, if it opens one.
-    pub fn tab(&self) -> Option<&'static str> {
-        self.way.iter().find_map(|go| if let Go::Tab(tab) = go { Some(*tab) } else { None })
+    /// The sentence with which the reader is asked before it, if it has one.
+    pub fn ask(&self) -> Option<&'static str> {
+        self.way.iter().find_map(|go| if let Go::Ask(harm) = go { Some(*harm) } else { None })
     }
 
     /// The run at the last of these stops, and how the way to it is shown.
@@ -151,7 +152,7 @@ impl Go {
         let user_action = match self {
             Go::From(_)
             | Go::Skip
-            | Go::Tab(_)
+            | Go::Ask(_)
             | Go::Main
             | Go::Clock(_)
             | Go::Events

@@ -72,7 +72,7 @@ pub struct Spec {
     pub guide: Guide,
     /// What the tab *Practice* has beside those challenges.
     pub practice: Practice,
-    /// What the tabs *Check* and *Many runs* ask.
+    /// What the tab *Check* asks.
     pub questions: Questions,
     /// What model checking covers, and what the lab claims of itself.
     pub check: CheckSpec,
@@ -114,30 +114,21 @@ pub struct Card {
     /// What the checker is asked on this lab's Check tab, in one sentence; `None` where the lab
     /// is not searched.
     pub check: Option<&'static str>,
-    /// What the lab's small picture shows, in a line: the gallery says it under the pointer.
-    pub picture: &'static str,
     /// What the site uses it for, beyond its own page.
     pub roles: &'static [Role],
 }
 
 impl Card {
     /// The defaults.
-    pub const NONE: Card = Card {
-        slug: "",
-        title: "",
-        question: "",
-        chapter: "",
-        check: None,
-        picture: "",
-        roles: &[],
-    };
+    pub const NONE: Card =
+        Card { slug: "", title: "", question: "", chapter: "", check: None, roles: &[] };
 }
 
 /// A use that the site has for a lab. The page finds such labs by their roles, and names none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// Its picture plays at the top of the front page, with this caption.
-    Hero(&'static str),
+    /// Its picture stands at the top of the front page: the caption, and the stop of the story, counted from 1.
+    Hero(&'static str, usize),
     /// The front page has a button for it: the label, and the query of the link.
     Shortcut(&'static str, &'static str),
     /// Other pages open their designs in it.

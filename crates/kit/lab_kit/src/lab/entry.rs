@@ -62,9 +62,6 @@ pub struct Entry {
     /// The colours of named things in its picture.
     #[cfg(feature = "view")]
     pub colours: &'static [(&'static str, widgets::diagram::Colour)],
-    /// The stop of the story that stands for the lab.
-    #[cfg(feature = "view")]
-    pub poster: usize,
     /// What stands below it on the tab *Play*.
     #[cfg(feature = "view")]
     pub below: fn(&dyn Machine, &crate::view::scene::Scene) -> Option<yew::Html>,
@@ -140,8 +137,6 @@ impl Entry {
             picture: crate::view::lab_view::stage::<L>,
             #[cfg(feature = "view")]
             colours: L::COLOURS,
-            #[cfg(feature = "view")]
-            poster: L::POSTER,
             #[cfg(feature = "view")]
             below: crate::view::lab_view::below::<L>,
             #[cfg(feature = "view")]

@@ -22,7 +22,8 @@ pub struct MeasureSpec {
     pub families: &'static [&'static [&'static str]],
     /// Closed forms that metrics are laid beside, where some are known.
     pub formulas: &'static [Formula],
-    /// The metric with which *Many runs* opens on a person's own text. Without one it opens on a question.
+    /// The key of the metric that many runs show of the user's own run. With one, they open on that run, and not on
+    /// a question.
     pub own_metric: Option<&'static str>,
 }
 

@@ -45,7 +45,7 @@ pub struct Play {
     /// The key of the main parameter.
     pub param: &'static str,
     /// Where the lab's last parameter chooses a run by hand: the keys of the parameters that such a run follows, the
-    /// main one first. It has no workload, so *Check* and *Many runs* take its parameters without that last one.
+    /// main one first. It has no workload, so *Check* takes its parameters without that last one.
     pub by_hand_params: &'static [&'static str],
     /// The model of such a run, where it is not the lab's own.
     pub driver: Option<AnyDriver>,

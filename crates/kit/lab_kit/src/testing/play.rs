@@ -254,13 +254,8 @@ fn picture(entry: &Entry, run: &Run) -> Option<String> {
             _ => None,
         }
     }
-    let scene = Scene {
-        now: run.playhead().at,
-        width: 920,
-        is_thumb: false,
-        is_still: true,
-        callbacks: Callbacks::idle(),
-    };
+    let scene =
+        Scene { now: run.playhead().at, width: 920, is_still: true, callbacks: Callbacks::idle() };
     texts(&(entry.picture)(run.machine(), &scene, None))
 }
 

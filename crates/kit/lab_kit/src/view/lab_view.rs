@@ -12,7 +12,6 @@ use crate::web::real::{Real, Work};
 use kernel::{Frame, Machine, World};
 use widgets::diagram::Colour;
 use widgets::legend::Sign;
-use widgets::tag;
 use yew::{Html, Properties, component, html};
 
 /// A lab with a view. A picture is a pure function of a frame and a scene.
@@ -26,9 +25,6 @@ pub trait View: Lab {
 
     /// Names that have a colour in the picture. They have the same in the sentences of the story.
     const COLOURS: &'static [(&'static str, Colour)] = &[];
-
-    /// The stop of the story whose picture stands for the lab, counted from 1: on its card, and in previews.
-    const POSTER: usize = 1;
 
     /// Whether [`View::stage`] places its [`legend`] itself.
     const PLACES_LEGEND: bool = false;
@@ -66,8 +62,8 @@ pub trait View: Lab {
         Html::default()
     }
 
-    /// What the lab does for real, on the tab of that name, where it does: a chunk of its own, for
-    /// few who come to a lab open that tab.
+    /// What the lab does for real, under *For real* in *Play*, where it does: a chunk of its own, for
+    /// few who come to a lab switch to it.
     fn real() -> Option<&'static Chunk<Real>> {
         None
     }
@@ -102,21 +98,17 @@ pub trait View: Lab {
 
 /// The picture of a machine of this lab.
 pub(crate) fn stage<L: View>(machine: &dyn Machine, scene: &Scene, topic: Option<&str>) -> Html {
-    let picture = match (World::<L>::frame(machine, scene.now), topic) {
+    match (World::<L>::frame(machine, scene.now), topic) {
         (Some(frame), Some(topic)) => L::topic(&frame, scene, topic),
         (Some(frame), None) => L::stage(&frame, scene),
         (None, _) => const { L::SPEC.play.driver }
             .and_then(|it| (it.stage)(machine, scene))
             .unwrap_or_default(),
-    };
-    if scene.is_thumb { tag!(div, inert: true).child(picture).into() } else { picture }
+    }
 }
 
-/// What the signs of a lab's picture mean. A small picture has no legend.
-pub fn legend(signs: &'static [Sign], scene: &Scene) -> Html {
-    if scene.is_thumb {
-        return Html::default();
-    }
+/// What the signs of a lab's picture mean.
+pub fn legend(signs: &'static [Sign]) -> Html {
     html!(<Legend {signs} />)
 }
 

@@ -10,8 +10,6 @@ pub struct Scene {
     pub now: Time,
     /// The width of the stage in CSS pixels.
     pub width: u32,
-    /// A small picture for the gallery: nothing in it can be pressed.
-    pub is_thumb: bool,
     /// Nothing moves between frames: reduced motion is asked for, or the run is paused.
     pub is_still: bool,
     /// The callbacks for user input.

@@ -1,4 +1,4 @@
-//! Browser interfaces for tools and for the tab *For real*.
+//! Browser interfaces for tools and for *For real*, in *Play*.
 
 #[cfg(feature = "view")]
 pub mod browser;

@@ -1,6 +1,6 @@
 //! *For real*: where a lab's algorithm meets real threads.
 //!
-//! The page owns the tab and starts the workers. A lab says what stands on the tab, its *panel*,
+//! The page owns the view and starts the workers. A lab says what stands in it, its *panel*,
 //! and what a worker that the panel has spawned does with an order. What the two say to each other
 //! is theirs alone: values of JavaScript pass between them as they are, since memory is shared by
 //! handing over the very `SharedArrayBuffer`.
@@ -14,7 +14,7 @@ use yew::{AttrValue, Callback, Html};
 /// What a lab does for real.
 #[derive(Clone, Copy)]
 pub struct Real {
-    /// What stands on the tab: a component of the lab's own, for it lives as long as the page.
+    /// What *For real* shows: a component of the lab's own, for it lives as long as the page.
     pub panel: fn(&PanelContext) -> Html,
     /// The style sheet of the panel. Its selectors stay within the panel's own classes; the page
     /// adopts it beside the lab's.
@@ -34,7 +34,7 @@ pub type Post = fn(&JsValue);
 pub struct PanelContext {
     /// The width of the panel in CSS pixels; zero until it is known.
     pub width: u32,
-    /// Whether the tab is the one that is shown. What moves may rest meanwhile.
+    /// Whether the panel is shown. What moves may rest meanwhile.
     pub is_shown: bool,
     /// Whether the page is cross-origin isolated, so that workers can share memory.
     pub is_isolated: bool,

@@ -40,7 +40,6 @@ impl Lab for MyLab {
             question: "How is a payment charged once, when messages get lost?",
             chapter: crate::TITLE,
             check: Some("Can a payment be charged twice?"),
-            picture: "A client pays, and a server acknowledges.",
             ..Card::NONE
         },
         params: MyLab::PARAMS,

@@ -21,6 +21,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             Costs("The server ignores a resend. The cost: it must store the id with each charge."),
         ),
     ],
+    lesson_at: "Store the id with the charge.",
     judge: Judge::Proof(Proof {
         question: "Can a payment be charged twice?",
         harm: ONCE,

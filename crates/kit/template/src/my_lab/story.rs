@@ -1,10 +1,10 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::model::{DONE, ONCE};
-use lab_kit::guide::Go::{From, InjectFault, Judged, Lose, Rest, Said, Skip, Touch};
+use lab_kit::guide::Go::{Ask, From, InjectFault, Judged, Lose, Said, Skip, Touch};
 use lab_kit::guide::Goal::{AtMost, Break, Keep, See};
-use lab_kit::guide::Look::{Figure, Law, Named};
+use lab_kit::guide::Look::{Law, Named};
 use lab_kit::guide::{
     Challenge, Gesture, Guess, Guide, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -22,17 +22,18 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(&[Judged(ONCE)], Law(ONCE), "The server charges the same payment again."),
     Stop::new(
-        &[From("careful"), Said("charges"), Skip, Lose("ack"), Said("ignores")],
+        &[
+            Ask("One payment was charged twice."),
+            From("careful"),
+            Said("charges"),
+            Skip,
+            Lose("ack"),
+            Said("ignores"),
+        ],
         Named("Server"),
         "This server remembers the payment’s id, and ignores the duplicate.",
     ),
 ];
-
-pub const TRIES: &[Stop] = &[Stop::new(
-    &[From("careful&timeout=500"), Rest],
-    Figure("sent"),
-    "The timeout is shorter than a round trip. Watch the client send every payment twice.",
-)];
 
 const CHALLENGES: &[Challenge] = &[
     Challenge {
@@ -90,17 +91,13 @@ const CHALLENGES: &[Challenge] = &[
     },
 ];
 
-pub(super) const PRACTICE: Practice = Practice {
-    tries: &["A short timeout"],
-    scenario: Scenario::new("payments", &[Work::Seen(DONE)]),
-    ..Practice::NONE
-};
+pub(super) const PRACTICE: Practice =
+    Practice { scenario: Scenario::new("payments", &[Work::Seen(DONE)]), ..Practice::NONE };
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "acknowledgement, timeout, idempotent, at least once, exactly once",
     ending: "Resends deliver each payment at least once. Its id makes the charge idempotent, so that happens exactly once.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[Safeguard {
         under: "deduplicate=on",

@@ -11,9 +11,11 @@ use std::task::{Context, Poll, Waker};
 tests! {
     lab_with_steps: golden_every_choice_has_its_verdict_and_an_explanation_that_fits;
     lab_with_steps: code_notes_challenges_and_labs_that_a_choice_names_exist;
+    lab_with_steps: the_lesson_has_the_place_that_follows_the_proof;
     all_labs: neither_place_nor_length_tells_the_right_choice;
     "one-seat": a_task_is_solved_by_a_choice_and_by_nothing_else;
     "transport": only_the_rule_that_saved_the_run_solves_a_task;
+    lab_with_steps: a_right_choice_is_right_on_the_run_that_the_front_page_opens;
     "hash-ring": a_search_keeps_a_value_that_was_changed_by_hand;
 }
 
@@ -32,6 +34,15 @@ fn code_notes_challenges_and_labs_that_a_choice_names_exist(entry: &'static Entr
     if let lab_kit::fix::Judge::Proof(proof) = entry.fix.judge {
         assert!(proof.unavoidable.iter().all(|slug| labs::listed(slug).is_some()));
     }
+}
+
+fn the_lesson_has_the_place_that_follows_the_proof(entry: &'static Entry) {
+    let (place, sections) = (entry.fix.lesson_at, lab_kit::article::sections(entry));
+    let blocks = sections
+        .iter()
+        .flat_map(|it| ["h3", "p", "li"].map(|name| it.all(name)).into_iter().flatten());
+    let count = blocks.filter(|it| it.all("p").is_empty() && it.text().contains(place)).count();
+    assert!(!place.is_empty() && count == 1, "“{place}” stands {count} times in the lesson");
 }
 
 /// A learner who always guesses in one way does little better than by chance.
@@ -85,14 +96,34 @@ fn only_the_rule_that_saved_the_run_solves_a_task() {
     assert!(solves("send&mistake=no-resend") && !solves("send&mistake=no-data-timeout"));
 }
 
-fn a_search_keeps_a_value_that_was_changed_by_hand() {
-    let entry = labs::find("hash-ring").unwrap();
-    let params = entry.begin("by-hand&shards=5&replicas=2").unwrap().params;
-    let begin = std::pin::pin!(Examination::begin(entry, &params, None));
+fn a_right_choice_is_right_on_the_run_that_the_front_page_opens(entry: &'static Entry) {
+    for role in entry.card.roles {
+        let lab_kit::Role::Shortcut(_, query) = role else { continue };
+        if query.contains("tab=") || query.contains("real=") {
+            continue;
+        }
+        let right =
+            entry.fix.choices.iter().position(|it| matches!(it.explanation, Explanation::Costs(_)));
+        let params = entry.fix.with_choice(entry, &entry.begin(&query[1..]).unwrap().params, right);
+        let mut examination = examine(entry, &params);
+        while examination.advance() {}
+        let report = examination.report();
+        assert!(report.standing.is_sound(), "{}", report.headline);
+    }
+}
+
+fn examine(entry: &'static Entry, params: &[i64]) -> Examination {
+    let begin = std::pin::pin!(Examination::begin(entry, params, None));
     let Poll::Ready(Ok(examination)) = begin.poll(&mut Context::from_waker(Waker::noop())) else {
         panic!("all code is here");
     };
-    let report = examination.report();
+    examination
+}
+
+fn a_search_keeps_a_value_that_was_changed_by_hand() {
+    let entry = labs::find("hash-ring").unwrap();
+    let params = entry.begin("by-hand&shards=5&replicas=2").unwrap().params;
+    let report = examine(entry, &params).report();
     assert!(report.headline.starts_with("No bug found"), "{}", report.headline);
     assert!(
         report.order.unwrap().link.contains("shards=5") && report.scope.contains("shards: 5"),

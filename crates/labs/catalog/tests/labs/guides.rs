@@ -91,7 +91,7 @@ fn guides_are_complete(entry: &'static Entry) -> Vec<Result<(), String>> {
     let ungrouped = entry.presets.iter().filter(|preset| preset.group.is_empty()).count();
     vec![
         ensure(ungrouped <= 8, "more than eight presets have groups"),
-        ensure((5..=8).contains(&guide.story.len()), "a story has five to eight stops"),
+        ensure((4..=8).contains(&guide.story.len()), "a story has four to eight stops"),
         ensure(guide.story.iter().all(is_short), "a stop says 170 letters at most"),
         ensure(!guide.ending.is_empty(), "a story has an ending"),
         ensure(guide.remember.len() == 3, "there are three sentences to remember"),
@@ -105,18 +105,10 @@ fn guides_are_complete(entry: &'static Entry) -> Vec<Result<(), String>> {
 }
 
 fn practice_has_titles_and_goals_in_words(entry: &'static Entry) -> Vec<Result<(), String>> {
-    let (guide, practice) = (&entry.guide, &entry.practice);
-    let titles = practice.tries.iter().chain(guide.challenges.iter().map(|it| &it.title));
-    let mut results = vec![ensure(
-        practice.tries.len() == guide.tries.len(),
-        "each line of “Try this” has a title",
-    )];
-    results.extend(titles.map(|title| {
+    let guide = &entry.guide;
+    let mut results = Vec::from_iter(guide.challenges.iter().map(|Challenge { title, .. }| {
         let is_short = (1..=36).contains(&title.chars().count()) && !title.ends_with('.');
         ensure(is_short, &format!("{title}: a title has at most 36 letters, and no full stop"))
-    }));
-    results.extend(guide.tries.iter().map(|Stop { say, .. }| {
-        ensure(!say.starts_with("Choose "), &format!("{say}: the line has chosen its scene itself"))
     }));
     for challenge @ Challenge { title, goal_texts: sentences, .. } in guide.challenges {
         let bounds = Vec::from_iter(challenge.task.goals.iter().filter_map(|goal| match goal {
@@ -139,7 +131,7 @@ fn practice_has_titles_and_goals_in_words(entry: &'static Entry) -> Vec<Result<(
 
 fn every_stop_is_reached(entry: &'static Entry) -> Vec<Result<(), String>> {
     let story = (1..=entry.guide.story.len()).map(|end| &entry.guide.story[..end]);
-    story.chain(entry.guide.tries.chunks(1)).map(|stops| reach(entry, stops).map(drop)).collect()
+    story.map(|stops| reach(entry, stops).map(drop)).collect()
 }
 
 fn break_it_breaks_a_law_or_says_what_protects_it(

@@ -3,12 +3,10 @@
 use lab_kit::Entry;
 use lab_kit::article::sequence::Sequence;
 use lab_kit::article::{Node, sections};
-use std::collections::BTreeSet;
 
 tests! {
     each_lab: how_it_works_has_a_live_figure_and_an_exercise;
     each_lab: each_mistake_has_its_effect_and_its_fix;
-    each_lab: each_still_shows_another_stop_and_has_a_caption;
     each_lab: a_sequence_diagram_has_the_numbers_of_the_steps_above_it;
 }
 
@@ -50,7 +48,7 @@ pub fn prose(nodes: &[Node]) -> Vec<String> {
 /// Without captions.
 fn words(node: &Node) -> usize {
     match node.name {
-        "story" | "sequence" | "figure" => 0,
+        "sequence" | "figure" => 0,
         _ if node.children.iter().any(|it| it.name.is_empty()) => {
             node.text().split_whitespace().filter(|it| it.contains(char::is_alphanumeric)).count()
         }
@@ -67,8 +65,8 @@ fn how_it_works_has_a_live_figure_and_an_exercise(entry: &'static Entry) {
     let least = if labs::listed(entry.card.slug).is_some() { 200 } else { 50 };
     assert!(words(&how) >= least, "{} words", words(&how));
     // A lab whose system is the user's own text has no one run to show.
-    let picture = if entry.input.document.is_some() { "story" } else { "figure" };
-    assert!(how.children.iter().any(|it| it.name == picture), "it has a `{picture}`");
+    let has_figure = how.children.iter().any(|it| it.name == "figure");
+    assert!(has_figure || entry.input.document.is_some(), "it has a `figure`");
 }
 
 fn each_mistake_has_its_effect_and_its_fix(entry: &'static Entry) {
@@ -81,16 +79,6 @@ fn each_mistake_has_its_effect_and_its_fix(entry: &'static Entry) {
         let parts = text.strip_prefix(&mistake).and_then(|rest| rest.split_once(" Fix: "));
         let has_all = !mistake.is_empty() && parts.is_some_and(|(effect, _)| !effect.is_empty());
         assert!(has_all, "write `**Mistake.** Effect. *Fix:* Fix.`, not: {text}");
-    }
-}
-
-fn each_still_shows_another_stop_and_has_a_caption(entry: &'static Entry) {
-    let sections = sections(entry);
-    let pictures: Vec<_> = sections.iter().flat_map(|section| section.all("story")).collect();
-    let stops: BTreeSet<_> = pictures.iter().map(|it| it.value).collect();
-    assert!(stops.len() <= 4 && stops.len() == pictures.len(), "{stops:?}");
-    for picture in pictures {
-        assert!(picture.text().ends_with('.'), "{}", picture.text());
     }
 }
 

@@ -14,8 +14,8 @@ const TABLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/minutes/table.rs")
 
 /// The allowance for a look at a stop's last picture.
 const LOOKING_MS: f64 = 10_000.0;
-/// The allowance for the ending, with its three points to remember.
-const ENDING_MS: f64 = 30_000.0;
+/// The allowance for the ending.
+const ENDING_MS: f64 = 15_000.0;
 
 /// How long the last of these stops takes.
 fn stop_ms(entry: &Entry, stops: &[Stop]) -> f64 {

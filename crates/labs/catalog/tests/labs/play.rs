@@ -110,8 +110,7 @@ fn never_met(entry: &'static Entry, mut unmet: Vec<Evidence>) -> Vec<Evidence> {
 
 fn stops(entry: &'static Entry) -> impl Iterator<Item = (Stop, Run)> {
     let story = (1..=entry.guide.story.len()).map(|end| &entry.guide.story[..end]);
-    let ways = story.chain(entry.guide.tries.chunks(1));
-    ways.map(move |way| (way[way.len() - 1], Stop::reach(entry, way).unwrap().0))
+    story.map(move |way| (way[way.len() - 1], Stop::reach(entry, way).unwrap().0))
 }
 
 fn every_law_says_what_tests_it_and_some_run_does_that(

@@ -27,8 +27,11 @@ fn questions_are_few_and_short(entry: &'static Entry) -> Vec<Result<(), String>>
     let many: Vec<_> = entry.questions.many.iter().map(|it| (it.key, it.text, it.system)).collect();
     let wanted = if entry.card.check.is_some() { 2..=4 } else { 0..=0 };
     let mut results = vec![
-        require(wanted.contains(&check.len()), "a searched lab has 2 to 4 questions for Check"),
-        require((2..=4).contains(&many.len()), "a lab has 2 to 4 questions for Many runs"),
+        require(
+            wanted.contains(&check.len()),
+            "a searched lab has 2 to 4 questions for model checking",
+        ),
+        require((2..=4).contains(&many.len()), "a lab has 2 to 4 questions for many runs"),
     ];
     for list in [check, many] {
         for (nth, (key, text, system)) in list.iter().enumerate() {
@@ -53,8 +56,6 @@ fn each_search_says_yes_or_no(entry: &'static Entry) -> Vec<Result<(), String>> 
 fn check(entry: &'static Entry, question: &CheckQuestion) -> Result<(), String> {
     let reply = search(entry, question, None)?;
     let is_yes = matches!(reply, Reply::Yes(..));
-    let is_proof = question.key == entry.questions.check[entry.questions.proof()].key;
-    require(!(is_proof && is_yes), "“Prove it” leads here: name a proof by `with_proof`")?;
     require(is_yes || !question.fixes.is_empty(), "a proof needs a cure, whose absence it plays")?;
     for fix in question.fixes {
         let other = search(entry, question, Some(fix))?;

@@ -255,7 +255,6 @@ fn lessons_are_written(entry: &'static Entry) {
         below("Choosing", "Trade-offs"),
         below("About this simulation", "Modelled here"),
         below("About this simulation", "Not modelled"),
-        entry.guide.tries.iter().map(|stop| stop.say.to_owned()).collect(),
     ];
     // A colon leads to a list or a table.
     let is_prose = |text: &str| text.ends_with(':') || is_sentence(text);

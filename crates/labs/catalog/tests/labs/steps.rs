@@ -167,7 +167,7 @@ fn a_run_by_hand_is_a_whole_run(entry: &'static Entry) -> Vec<Result<(), String>
     if entry.is_by_hand(&recipe.params) {
         entry.leave_by_hand(&mut recipe);
         let run = entry.start(recipe).unwrap();
-        assert!(run.machine().next_due().is_some(), "Many runs would have nothing to measure");
+        assert!(run.machine().next_due().is_some(), "many runs would have nothing to measure");
     }
     verdicts(play::whole_run(entry))
 }

@@ -4,8 +4,10 @@ use lab_kit::Entry;
 use lab_kit::guide::{Go, Schedule, Stop};
 
 tests! {
+    all_labs: the_card_of_each_story_has_its_sketch;
     each_lab: each_stop_rests_before_its_bar_ends;
     each_lab: one_stop_waits_for_the_reader;
+    each_lab: a_story_asks_once_at_most_and_after_it_has_shown_something;
 }
 
 fn each_stop_rests_before_its_bar_ends(entry: &'static Entry) {
@@ -51,4 +53,20 @@ fn one_stop_waits_for_the_reader(entry: &'static Entry) {
         "the first stop is a static page, and the last has no “Next”"
     );
     assert!(gesture.say.chars().count() + gesture.ask.chars().count() <= 135, "{}", gesture.say);
+}
+
+fn a_story_asks_once_at_most_and_after_it_has_shown_something(entry: &'static Entry) {
+    let stops = entry.guide.story.iter().enumerate();
+    let asking = Vec::from_iter(stops.filter_map(|(nth, stop)| Some((nth, stop.ask()?))));
+    assert!(asking.len() <= usize::from(entry.steps().is_some()), "{asking:?}");
+    for (nth, harm) in asking {
+        assert!(nth > 0 && harm.chars().count() <= 120 && harm.ends_with('.'), "{harm}");
+    }
+}
+
+fn the_card_of_each_story_has_its_sketch() {
+    let cards = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../static/cards");
+    for lab in labs::LABS {
+        assert!(cards.join(lab.card.slug).with_extension("svg").is_file(), "{}", lab.card.slug);
+    }
 }

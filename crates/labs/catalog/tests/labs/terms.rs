@@ -85,7 +85,6 @@ fn texts(entry: &Entry) -> Vec<&'static str> {
     texts.extend(card.check);
     texts.extend(lab_kit::article::sections(entry).iter().flat_map(crate::lessons::texts));
     texts.extend(labs::stories::of(card.slug));
-    texts.extend(entry.guide.tries.iter().map(|stop| stop.say));
     texts.extend(entry.presets.iter().flat_map(|preset| [preset.label, preset.note]));
     texts.extend(entry.params.iter().flat_map(|param| [param.label, param.help]));
     for formula in entry.measure.formulas {

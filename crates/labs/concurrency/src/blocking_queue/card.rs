@@ -25,7 +25,6 @@ impl Lab for BlockingQueue {
                 Role::Shortcut("Put an item", "?tab=play"),
                 Role::Tagline("The fast side waits for the slow side"),
             ],
-            ..Card::NONE
         },
         params: PARAMS,
         presets: presets::PRESETS,

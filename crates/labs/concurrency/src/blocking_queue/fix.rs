@@ -8,7 +8,7 @@ pub(super) const FIX: FixSpec = FixSpec {
     form: Form::Repair,
     choices: &[
         Choice::new(
-            "Run three consumers to drain the queue faster",
+            "Scale out to three consumers that share the load",
             "consumers=3",
             Violates(
                 MEMORY_LASTS,
@@ -17,7 +17,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
         Choice::new(
-            "Bound the queue, and make the producer wait",
+            "At a fixed queue depth, stall the producer thread",
             "when-full=block",
             Costs(
                 "A full queue blocks the producer until a get frees a slot, so the queue cannot grow. This is \
@@ -27,7 +27,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(1),
         Choice::new(
-            "Double the memory, so that a whole burst fits",
+            "Size the memory for the peak depth of a burst",
             "memory=20",
             Violates(
                 MEMORY_LASTS,
@@ -36,7 +36,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
         Choice::new(
-            "Bound the queue, and evict the oldest item",
+            "At a fixed queue depth, reuse the oldest item’s slot",
             "when-full=drop-oldest",
             Violates(
                 NOTHING_DROPPED,
@@ -45,6 +45,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "Give the queue a bound",
     judge: Judge::Proof(Proof {
         question: "Can the queue use up the memory?",
         harm: MEMORY_LASTS,

@@ -58,13 +58,14 @@ lab_kit::presets! { super::params::PARAMS;
         "producers=1&consumers=1&when-full=unbounded&arrival=20&service=16&step=0&grain=sections\
          &memory=2000&seed=7",
         "A queue without a bound, and a consumer that is a little faster than the arrivals. \
-         Textbooks call it M/M/1: random arrivals, random service times, one server. On Many \
-         runs, “Measure my run from Play” compares it with their formulas.";
+         Textbooks call it M/M/1: random arrivals, random service times, one server. On Check, under \
+         “How often? How slow?”, “Measure my run from Play” compares it with their formulas.";
     "m-m-1-k", "M/M/1/K",
         "capacity=4&producers=1&consumers=1&when-full=reject&arrival=20&service=18&step=0\
          &grain=sections&seed=7",
         "A full queue rejects new items. Textbooks call it M/M/1/K: one server, and K places in \
-         all. On Many runs, “Measure my run from Play” compares losses, queue depth and latency with their formulas.";
+         all. On Check, under “How often? How slow?”, “Measure my run from Play” compares losses, \
+         queue depth and latency with their formulas.";
 
     ["Shutting down"]
     "close", "Close", "arrival=400&service=900&items=6&seed=7",

@@ -1,10 +1,10 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{
     IS_FULL, MEMORY_LASTS, NO_DEADLOCK, NOTHING_DROPPED, NOTHING_TWICE, WITHIN_CAPACITY,
 };
-use lab_kit::guide::Go::{From, InjectFault, Judged, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Clock, From, InjectFault, Judged, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -24,7 +24,10 @@ const GESTURE: Gesture = Gesture::drag(
 const STORY: &[Stop] = &[
     Stop::new(
         &[
-            From(ONE_AND_ONE),
+            From(
+                "full-queue&grain=sections&producers=1&consumers=1&capacity=2&arrivals=constant\
+                 &when-full=unbounded&memory=10",
+            ),
             Said("fell asleep"),
             Skip,
             Said("producer 1 put a2"),
@@ -35,16 +38,25 @@ const STORY: &[Stop] = &[
          A lock, or mutex, lets in one thread at a time.",
     ),
     Stop::new(
-        &[Judged(IS_FULL)],
+        &[Clock(1.0), Judged(MEMORY_LASTS)],
         Look::Stage,
-        "The producer is faster than the consumer. The queue is bounded: its capacity is two items. With a3, the \
-         queue depth (the items waiting) reaches that limit.",
+        "The producer is faster than the consumer. So the queue depth, the number of items that wait, \
+         grows until the memory is used up. The process dies.",
     ),
     Stop::new(
-        &[Said("fell asleep")],
+        &[
+            Ask(
+                "The producer is faster than the consumer. The queue used up the memory, and its items are lost.",
+            ),
+            From(ONE_AND_ONE),
+            Said("producer 1 put a2"),
+            Skip,
+            Judged(IS_FULL),
+            Said("fell asleep"),
+        ],
         Look::Stage,
-        "Item a4 does not fit, so the producer blocks: it releases the lock and sleeps on a condition variable. \
-         That is a waiting room for threads.",
+        "This queue is bounded: it holds two items. Item a4 does not fit, so the producer blocks. It releases the \
+         lock and sleeps in a waiting room, a condition variable.",
     ),
     Stop::new(
         &[Said("consumer 1 took the lock"), Touch(&GESTURE), Said("producer 1 was woken")],
@@ -81,55 +93,6 @@ const STORY: &[Stop] = &[
         Look::Stage,
         "The fix is two condition variables, one for producers and one for consumers. The signal after \
          a put can only wake a consumer, and work goes on.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("if-instead-of-while"), Said("took a4"), Skip, Judged(NOTHING_TWICE)],
-        Look::Law(NOTHING_TWICE),
-        "These consumers test with “if”. C2 is woken, but C1 is faster. Watch both take the same item.",
-    ),
-    Stop::new(
-        &[From(ONE_AND_ONE), Said("works on a1"), Skip, InjectFault, Judged(NO_DEADLOCK)],
-        Look::Law(NO_DEADLOCK),
-        "The thread that holds the lock is killed. The lock is never released. Watch the other thread wait for \
-         ever.",
-    ),
-    Stop::new(
-        &[From("no-bound&memory=10&service=200"), Judged(MEMORY_LASTS)],
-        Look::Stage,
-        "This queue has no bound, so no producer waits. Watch it grow until the process dies.",
-    ),
-    Stop::new(
-        &[
-            From(
-                "pipeline&grain=sections&capacity=1&arrivals=constant&services=constant&slowness=8",
-            ),
-            Said("put a4"),
-            Skip,
-            Said("producer 1*fell asleep"),
-        ],
-        Look::Stage,
-        "Three queues stand in a row, with a slow last stage. Watch backpressure reach the producer through all of \
-         them.",
-    ),
-    Stop::new(
-        &[From("poison-pill&items=1&grain=sections"), Rest],
-        Look::Stage,
-        "The producer ends with a poison pill. Watch each consumer find it, leave it for the next one and end.",
-    ),
-    Stop::new(
-        &[From("one-condition"), Tab("check")],
-        Look::Stage,
-        "Let the model checker find the shortest deadlock with one condition variable. Then judge the grids: which \
-         sizes are safe?",
-    ),
-    Stop::new(
-        &[From("m-m-1-k"), Tab("many")],
-        Look::Stage,
-        "This queue rejects items when it is full. Vary “capacity”, and compare the share of items lost with its \
-         formula.",
     ),
 ];
 
@@ -208,7 +171,12 @@ const SAFEGUARDS: &[Safeguard] = &[Safeguard {
     say: "A dead holder’s lock stays locked. The deadlock is reported only when every other thread \
           needs that lock and has stopped.",
     offer: "Show it with two threads",
-    without: TRIES[1],
+    without: Stop::new(
+        &[From(ONE_AND_ONE), Said("works on a1"), Skip, InjectFault, Judged(NO_DEADLOCK)],
+        Look::Law(NO_DEADLOCK),
+        "The thread that holds the lock is killed. The lock is never released. Watch the other thread wait for \
+         ever.",
+    ),
 }];
 
 pub(super) const TESTED: &[Tested] = &[
@@ -222,15 +190,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "“if” instead of “while”",
-        "The lock holder dies",
-        "An unbounded queue",
-        "Backpressure in a pipeline",
-        "A poison pill",
-        "The shortest deadlock",
-        "Rejection rate against theory",
-    ],
     scenario: Scenario::new(
         "producers stages arrivals arrival services service slowness step grain items memory",
         &[Work::Count("finished")],
@@ -243,7 +202,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "condition variable, backpressure, deadlock, mutex, queue depth",
     ending: "A full queue made the producer wait for the consumer, which protects the memory. The \
              wait became endless when a signal woke the wrong thread.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &[

@@ -22,7 +22,6 @@ impl Lab for Threads {
                 Role::Shortcut("Run the job", "?tab=play"),
                 Role::Tagline("Threads against processes, on one job"),
             ],
-            ..Card::NONE
         },
         params: params::PARAMS,
         presets: presets::PRESETS,

@@ -43,6 +43,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(1),
     ],
+    lesson_at: "Protect the counter with a lock",
     judge: Judge::Proof(Proof {
         question: "Can an update be lost?",
         harm: NO_UPDATE_IS_LOST,

@@ -22,8 +22,8 @@
 //! quantum, and a search, which tries every interleaving. The speed-up is measured by running the model (`speed_up`)
 //! and compared with the laws ([`amdahl`]).
 //!
-//! Real threads run the jobs of [`job`], in the tab *For real* and by `faultline threads`. [`timing`] evaluates their
-//! times.
+//! Real threads run the jobs of [`job`], under *For real* in *Play*, and by `faultline threads`. [`timing`] evaluates
+//! their times.
 //!
 //! Read the algorithm first: `params.rs`, `setup.rs`, `program.rs`, `state.rs`, `scheduler.rs`, `stepping.rs`,
 //! `model.rs` and `properties.rs`. The teaching builds on it: `card.rs`, `presets.rs`, `race/`, `fix.rs`,

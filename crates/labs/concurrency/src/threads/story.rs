@@ -1,8 +1,8 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{NO_DEADLOCK, NO_UPDATE_IS_LOST, NONE_ABANDONED};
-use lab_kit::guide::Go::{Clock, Do, From, Judged, Reaches, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Clock, From, Judged, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -49,6 +49,7 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[
+            Ask("Two threads each added 1 to a shared counter, but one update was lost."),
             From("counter-with-a-mutex&threads=2&additions=1"),
             Said("round began"),
             Skip,
@@ -74,52 +75,6 @@ const STORY: &[Stop] = &[
         Look::Stage,
         "The fix is lock ordering: every thread takes the fork with the lower number first. Now t5 waits without a \
          fork, so t4 gets both and eats.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[
-            From("interpreter-lock-computing&work=10"),
-            Said("started t1"),
-            Skip,
-            Said("round is over"),
-        ],
-        Look::Stage,
-        "These threads compute under a global interpreter lock. Watch the four cores: only one thread runs at a \
-         time.",
-    ),
-    Stop::new(
-        &[From("interpreter-lock-waiting&work=4"), Said("round is over")],
-        Look::Stage,
-        "These threads wait for I/O under an interpreter lock. Watch the waits overlap: threads help again.",
-    ),
-    Stop::new(
-        &[From("compare-and-swap&threads=2&additions=1"), Said("tries again"), Said("wrote 2")],
-        Look::Stage,
-        "These threads use compare-and-swap instead of a lock. Watch a thread find the counter changed and retry. \
-         No update is lost.",
-    ),
-    Stop::new(
-        &[From("starvation"), Reaches("passed_over", 14.0)],
-        Look::Stage,
-        "The scheduler always prefers thread t1. There is no deadlock. Watch t2 and t3: they never get the core.",
-    ),
-    Stop::new(
-        &[From("counter-with-a-mutex"), Said("wrote 1"), Do("crash:0")],
-        Look::Stage,
-        "One thread crashes. Watch all threads of its process die with it.",
-    ),
-    Stop::new(
-        &[From("messages"), Said("sent a message"), Do("crash:1"), Said("wrote")],
-        Look::Stage,
-        "One of several processes crashes. Watch the others continue.",
-    ),
-    Stop::new(
-        &[From("works-on-my-machine"), Tab("check")],
-        Look::Stage,
-        "Run the model checker on a program that never fails on this one core. Another schedule loses an update in \
-         seven steps.",
     ),
 ];
 
@@ -211,15 +166,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Computing under an interpreter lock",
-        "Waiting under an interpreter lock",
-        "Compare-and-swap",
-        "Starvation",
-        "A thread crashes",
-        "A process crashes",
-        "It works on my machine",
-    ],
     scenario: Scenario::new(
         "program threads cores scheduler quantum switch start copy io serial work scaled uneven \
      additions",
@@ -233,7 +179,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "race condition, mutex, deadlock, Amdahl’s law, lock ordering",
     ending: "Four threads made the job twice as fast. Shared memory lost an update, a lock \
              prevented that, and a deadlock stopped every thread.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &[

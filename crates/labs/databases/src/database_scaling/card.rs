@@ -140,7 +140,6 @@ impl Lab for DatabaseScaling {
             question: "One database is full: what next?",
             chapter: crate::TITLE,
             check: Some("Can a late replica show a user the past, or can a split lose a write?"),
-            picture: "One table is copied or divided among machines, each with its load.",
             ..Card::NONE
         },
         params: Settings::PARAMS,

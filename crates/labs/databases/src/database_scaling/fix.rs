@@ -43,6 +43,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "Replicas run behind",
     judge: Judge::Proof(Proof {
         question: "Can Ann miss her own write?",
         harm: OWN_WRITES,

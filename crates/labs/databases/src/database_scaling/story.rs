@@ -1,10 +1,8 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{MONOTONIC, NO_LOSS, OWN_WRITES, PASSED_ON};
-use lab_kit::guide::Go::{
-    self, Clock, Do, From, InjectFault, Judged, Reaches, Said, Skip, Tab, Touch,
-};
+use lab_kit::guide::Go::{self, Clock, Do, From, InjectFault, Judged, Reaches, Said, Skip, Touch};
 use lab_kit::guide::Goal::{AtMost, Break};
 use lab_kit::guide::Look::{Figure, Law, Stage, Topic};
 use lab_kit::guide::{
@@ -16,11 +14,7 @@ use lab_kit::play::Tested;
 /// By then the bars have settled.
 const SETTLED: Go = Reaches("answered", 400.0);
 const A_WHILE: Go = Reaches("answered", 440.0);
-const ANN_READS: Go = Said("Ann’s read*answered");
 const PACE: Go = Clock(0.4);
-
-/// The topic whose picture shows only the post that Ann likes.
-pub const ONE_POST: &str = "one-post";
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("Shard 2"),
@@ -43,7 +37,7 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[From("stale-read"), Said("Ann sends"), Skip, PACE, Judged(OWN_WRITES)],
-        Topic(ONE_POST),
+        Topic("one-post"),
         "Changes arrive late: replication lag. Ann gives post 8 its fourth like, and reads from a replica. She \
          sees a stale 3, which violates read-your-writes.",
     ),
@@ -87,56 +81,6 @@ const STORY: &[Stop] = &[
         Stage,
         "The split ends, and so does the overload. But shards have a price. To find the most liked post, Ann’s query \
          must ask every shard: scatter-gather.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("session"), ANN_READS],
-        Stage,
-        "Ann’s read carries the log position of her write. The replica is behind that position. Watch the primary \
-         answer instead.",
-    ),
-    Stop::new(
-        &[From("going-back"), Judged(MONOTONIC)],
-        Stage,
-        "Watch Ann read 4 likes, and then 3 from a slower replica. Monotonic reads forbid that.",
-    ),
-    Stop::new(
-        &[
-            From("replicas&load=60&writes=50"),
-            Tab("many=runs:20,turn:machines:1:6:6,show:throughput"),
-        ],
-        Stage,
-        "Half of these requests are writes. Follow the curve: six machines have only 1.7 times the throughput of one.",
-    ),
-    Stop::new(
-        &[From("rising-keys"), SETTLED, Skip, A_WHILE],
-        Stage,
-        "The keys rise, and the shards hold ranges. Watch every insert go to the last shard. Then set “Layout at \
-         the start” to “shards by hash”.",
-    ),
-    Stop::new(
-        &[From("hashed-keys"), Tab("many=runs:20,turn:machines:1:6:6,show:last_shard")],
-        Stage,
-        "The keys rise, and a hash chooses the shard. Follow the curve: the last of n shards gets one insert in n. \
-         By range it gets all.",
-    ),
-    Stop::new(
-        &[From("lost-row"), Judged(NO_LOSS)],
-        Stage,
-        "Ann inserts two posts after the copy has begun. No change follows the copy. Watch both posts get lost.",
-    ),
-    Stop::new(
-        &[From("vertical-split"), SETTLED, Skip, Do("row"), ANN_READS],
-        Stage,
-        "The columns are split between two machines, and Ann reads all columns. Watch one row need both machines.",
-    ),
-    Stop::new(
-        &[From("layout=hash&load=0"), Do("range"), Said("answered")],
-        Topic("costs"),
-        "Compare what a query costs in each layout. Posts 1 to 3 are on one shard by range. By hash, the router \
-         must ask all three.",
     ),
 ];
 
@@ -218,16 +162,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Read your own write",
-        "Reads go back in time",
-        "Replicas under many writes",
-        "Rising keys by range",
-        "Rising keys by hash",
-        "A split loses rows",
-        "A vertical split",
-        "What a query costs",
-    ],
     scenario: Scenario::new("load writes workload lag", &[Work::Count("answered")]),
     ..Practice::NONE
 };
@@ -237,7 +171,6 @@ pub const GUIDE: Guide = Guide {
     key_terms: "read replica, replication lag, read-your-writes, shard key, hot shard",
     ending: "A larger machine changes nothing for the application. Replicas share reads, but lag. Shards share \
              writes too, but some queries must ask them all.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[
         Safeguard {

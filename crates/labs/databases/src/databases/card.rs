@@ -20,6 +20,13 @@ lab_kit::presets! { Settings::PARAMS;
     "few-customers", "A low-selectivity index", "per-customer=256&seed=1",
         "Each of two customers has orders all over the table. The index only adds pages to read.",
         &[(1, 0, "open-rows"), (2, 0, "ask-customer")];
+    "graph-friends", "Friends in a graph", "seed=1",
+        "Each order is an edge from a customer to a friend. For friends of friends, the graph store reads only the pages \
+         along two edges. With its index, Rows does the same.",
+        &[(1, 0, "open-graph"), (2, 0, "ask-friends")];
+    "text-word", "A word in a text index", "seed=1",
+        "One page of the text index lists the ids of all orders with a word. Rows and Documents have such an index too.",
+        &[(1, 0, "open-text"), (2, 0, "ask-word")];
 
     ["Rankings"]
     "shop", "A shop",
@@ -131,7 +138,6 @@ impl Lab for Databases {
             question: "Which database finds your answer without reading everything?",
             chapter: crate::TITLE,
             check: Some("Can an exact store give another answer than a full scan of all orders?"),
-            picture: "The same orders in nine layouts. The pages that a query reads light up.",
             ..Card::NONE
         },
         params: Settings::PARAMS,

@@ -33,6 +33,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "An index speeds up only a search by its first column",
     judge: Judge::Measurement(Measurement {
         question: "How many pages does the query for one hour read?",
         scene: "requests=12&mix-order=0&mix-customer=0&mix-friends=0&mix-hour=10",

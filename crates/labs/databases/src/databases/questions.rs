@@ -1,4 +1,4 @@
-//! The questions of *Check* and *Many runs*.
+//! The questions of *Check*.
 
 use lab_kit::question::Measure::Metric;
 use lab_kit::question::{CheckQuestion, Curve, Fix, ManyQuestion, Quantity, Questions};

@@ -1,10 +1,10 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
-use super::properties::{MISSES, SAME};
-use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab, Touch};
+use super::properties::SAME;
+use lab_kit::guide::Go::{Ask, Do, From, Said, Skip, Touch};
 use lab_kit::guide::Goal::{AtLeast, AtMost, Break, Keep};
-use lab_kit::guide::Look::{Stage, Topic};
+use lab_kit::guide::Look::Topic;
 use lab_kit::guide::{
     Challenge, Gesture, Guess, Guide, Look, Practice, Scenario, Stop, Task, Work,
 };
@@ -49,7 +49,13 @@ const STORY: &[Stop] = &[
          2, because they join two tables.",
     ),
     Stop::new(
-        &[From("nine-stores"), Do("ask-hour")],
+        &[
+            Ask(
+                "An SQL store has indexes only by id and by customer. To add up the sales of one hour, it reads its whole table.",
+            ),
+            From("nine-stores"),
+            Do("ask-hour"),
+        ],
         Topic("layouts"),
         "Nine layouts hold the same orders. Each is cheap for what it keeps together. One hour’s sales lie together \
          in a time series, and in an index by time.",
@@ -65,57 +71,6 @@ const STORY: &[Stop] = &[
         Topic("ranking"),
         "Your access pattern, the mix of requests, decides. For this shop, rows and documents lead, because their \
          indexes serve many queries. Press + and − to set your own mix.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("nine-stores"), Do("open-graph"), Do("ask-friends")],
-        Stage,
-        "Each order is an edge from a customer to a friend. Watch the graph store read only the pages along two \
-         edges. With its index, Rows does the same.",
-    ),
-    Stop::new(
-        &[From("nine-stores"), Do("open-wide-columns"), Do("ask-customer")],
-        Stage,
-        "Each run is sorted by customer. Watch the pages that light up: these orders lie together. Then press “one \
-         order”: this store must scan.",
-    ),
-    Stop::new(
-        &[From("nine-stores"), Do("open-text"), Do("ask-word")],
-        Stage,
-        "Watch the text index: one page lists the ids of all orders with that word. Rows and Documents have such \
-         an index too.",
-    ),
-    Stop::new(
-        &[From("nine-stores&probes=1"), Do("open-vectors"), Judged(MISSES)],
-        Stage,
-        "With one probe, the vector index reads one cell. Look for the cross: it marks a near order that the index \
-         misses in another cell.",
-    ),
-    Stop::new(
-        &[From("few-customers"), Said("orders of customer")],
-        Stage,
-        "This customer has orders on every page. Watch Rows: with the index, it reads more than the 47 pages of a \
-         scan.",
-    ),
-    Stop::new(
-        &[From("forgotten-index"), Judged(SAME)],
-        Stage,
-        "A new order skips the indexes. Watch three stores look the customer up in an index, and miss it. The \
-         other six find it.",
-    ),
-    Stop::new(
-        &[From("ascending-keys"), Said("up to 544"), Skip, Rest],
-        Stage,
-        "The keys ascend, so the B+ tree writes each page once. Watch it beat this LSM tree, which still merges \
-         its runs.",
-    ),
-    Stop::new(
-        &[From("two-trees"), Tab("many=runs:2,turn:ratio:2:9:8,show:lsm_written")],
-        Stage,
-        "Size ratio varies here. Compare the pages that the LSM tree writes with the formula of its write \
-         amplification.",
     ),
 ];
 
@@ -184,16 +139,6 @@ const CHALLENGES: &[Challenge] = &[
 pub(super) const TESTED: &[Tested] = &[Tested { law: SAME, by: &[Counted("answers", 1)] }];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Friends in a graph",
-        "One customer in wide columns",
-        "A word in a text index",
-        "A vector index misses",
-        "A low-selectivity index",
-        "A forgotten index",
-        "Ascending keys",
-        "Write amplification and its formula",
-    ],
     scenario: Scenario::new(
         "compare orders per-customer sort-key requests mix-order mix-customer mix-sum mix-hour mix-friends mix-word \
      mix-similar mix-write",
@@ -207,7 +152,6 @@ pub const GUIDE: Guide = Guide {
     key_terms: "access pattern, secondary index, column store, B+ tree, LSM tree",
     ending: "No layout won every query. Pages are only one part of the choice: transactions, operations and \
              scaling out count too.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[],
     paced: &[],

@@ -21,7 +21,8 @@ lab_kit::presets! { PARAMS;
     "by-hand", "Two payments, by hand", "program=lost-update&level=read-committed&by-hand=on",
         "The account x has 100. Ann pays in 30, and Bob 20. Run their statements in any order.";
     "random", "Random orders", "program=lost-update&level=read-committed&order=random&seed=1",
-        "Chance picks each statement. On Many runs, “Measure my run from Play” shows how often an update is lost.";
+        "Chance picks each statement. On Check, under “How often? How slow?”, “Measure my run from Play” \
+         shows how often an update is lost.";
     "own", "Your own transactions",
         "program=own&level=read-committed&order=worst&a1=read-x&a2=if-at-least&a2n=40&a3=add-x&a3n=-40\
          &b1=read-x&b2=if-at-least&b2n=30&b3=add-x&b3n=-30",
@@ -49,6 +50,8 @@ lab_kit::presets! { PARAMS;
         "No statement waits. The database aborts the second transaction.";
     "serializable-by-locks", "Serializable by locks", "level=serializable&engine=locks&order=worst",
         "Each cook waits for the other’s read lock, and the database ends the deadlock.";
+    "increments", "Let the database add", "program=increments&level=read-committed&order=worst",
+        "The database adds to the balance itself. Bob waits, so both payments count.";
 
     ["Surprises"]
     "higher-level", "A higher level breaks it", "program=locked-booking&level=repeatable-read&order=worst",
@@ -56,6 +59,8 @@ lab_kit::presets! { PARAMS;
     "same-value", "A no-op update",
         "program=same-value&level=repeatable-read&engine=innodb&order=worst",
         "Ann sets x to 70, and then reads 50. InnoDB has added no version for her.";
+    "needless-aborts", "Needless aborts", "program=two-ids&level=serializable&order=worst",
+        "The table below the player shows that serializable aborts 16 of 90 orders. With “Declare read-only” it aborts 4.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -146,7 +151,6 @@ impl Lab for Isolation {
             question: "What can two transactions do to each other, and which level prevents it?",
             chapter: crate::TITLE,
             check: Some("Does every order of the statements give the results of a serial order?"),
-            picture: "Two transactions read and write the versions of a few rows.",
             ..Card::NONE
         },
         params: PARAMS,

@@ -44,6 +44,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "The lost update",
     judge: Judge::Proof(Proof {
         question: "Can a payment be lost?",
         harm: NO_LOST_UPDATE,

@@ -1,4 +1,4 @@
-//! The questions of *Check* and *Many runs*.
+//! The questions of *Check*.
 
 use kernel::sweep::Length;
 use lab_kit::question::Measure::Metric;

@@ -1,11 +1,11 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{
     ALL_COMMIT, DEADLOCK, NO_DIRTY_READ, NO_LOST_UPDATE, NO_PHANTOM, OLD_VERSION, REFUSED,
     REPEATABLE, SERIAL, WAITS,
 };
-use lab_kit::guide::Go::{self, From, InjectFault, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{self, Ask, From, InjectFault, Said, Skip, Touch};
 use lab_kit::guide::Goal::{Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{
@@ -43,7 +43,15 @@ const STORY: &[Stop] = &[
          overwrites it with 130. Bob’s payment is a lost update.",
     ),
     Stop::new(
-        &[From("snapshot"), BEGIN, Skip, END],
+        &[
+            Ask(
+                "At read committed, two payments read the same balance, and the second write erases the first payment.",
+            ),
+            From("snapshot"),
+            BEGIN,
+            Skip,
+            END,
+        ],
         Stage,
         "Snapshot isolation keeps old versions of rows (MVCC). Bob moves 40 between Ann’s two reads. Ann \
          still sees the old y, so her 50 and 50 add up to the true 100.",
@@ -65,62 +73,6 @@ const STORY: &[Stop] = &[
         Topic("levels"),
         "Wrong results are called anomalies. Trying every order shows which isolation level allows which. Beware: \
          PostgreSQL’s “repeatable read” is the snapshot level here.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("non-repeatable-read"), END],
-        Stage,
-        "Ann reads the same row twice. Watch her get two values.",
-    ),
-    Stop::new(
-        &[From("phantom"), Said("phantom")],
-        Stage,
-        "Ann’s read lock covers the row x. Watch the row that Bob inserts: no lock covers it.",
-    ),
-    Stop::new(
-        &[From("lost-update&level=repeatable-read&engine=innodb"), END],
-        Stage,
-        "The level is repeatable read, and the engine is InnoDB. Watch the update get lost. Then set Engine to \
-         “versions (PostgreSQL)”: Ann is aborted.",
-    ),
-    Stop::new(
-        &[From("lost-update&program=increments"), END],
-        Stage,
-        "Here the database adds to the balance itself. Watch Bob wait, so that both payments count.",
-    ),
-    Stop::new(
-        &[From("serializable-by-locks"), END],
-        Stage,
-        "Watch each cook wait for the other’s read lock. The database ends the deadlock.",
-    ),
-    Stop::new(
-        &[From("higher-level"), END],
-        Stage,
-        "Watch Bob wait for the lock, and still miss Ann’s booking. Then set Level to read committed.",
-    ),
-    Stop::new(
-        &[From("same-value"), END],
-        Stage,
-        "Ann sets x to 70. Watch her next read: she gets 50 from her snapshot.",
-    ),
-    Stop::new(
-        &[From("own"), END],
-        Stage,
-        "Press “Edit”, and write your own transactions. The table there names the weakest level that keeps them \
-         right.",
-    ),
-    Stop::new(
-        &[From("serializable&program=two-ids"), END],
-        Stage,
-        "Read the table below the player: serializable aborts 16 of 90 orders. With “Declare read-only” it \
-         aborts 4.",
-    ),
-    Stop::new(
-        &[From("cooks"), Tab("check")],
-        Stage,
-        "Run the table for PostgreSQL, MySQL or SQL Server. Compare their repeatable read.",
     ),
 ];
 
@@ -203,18 +155,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "A non-repeatable read",
-        "A phantom",
-        "One level, two engines",
-        "Let the database add",
-        "Serializable by locks",
-        "A higher level breaks it",
-        "A no-op update",
-        "Your own transactions",
-        "Needless aborts",
-        "Three databases compared",
-    ],
     scenario: Scenario::new(super::user_program::WORKLOAD, &[Work::Count("commits")]),
     unlisted: &["keep-both"],
     ..Practice::NONE
@@ -225,7 +165,6 @@ pub const GUIDE: Guide = Guide {
     key_terms: "dirty read, lost update, snapshot isolation, write skew, serializable",
     ending: "Overlapping transactions read stale or uncommitted rows. Each level prevents some of \
              that, and pays with waits or aborts.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[
         Safeguard {

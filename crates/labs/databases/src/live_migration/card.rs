@@ -25,13 +25,16 @@ lab_kit::presets! { LiveMigration::PARAMS;
     "trigger", "Capture by trigger", "capture=trigger&seed=1",
         "Each write also inserts its change into a table, and waits for that.";
     "catch-up", "A backlog", "backlog=60&change-rate=2&apply-rate=5&writes=200&seed=1000",
-        "60 changes wait. Each second 5 are applied, and 2 more arrive. On Many runs, press “Measure my run from Play”. \
-         Choose the time to catch up.";
+        "60 changes wait. Each second 5 are applied, and 2 more arrive. On Check, under “How often? How slow?”, \
+         press “Measure my run from Play”. Choose the time to catch up.";
     "way-back", "Rollback", "plan=way-back&seed=1",
         "After the cutover the stream runs backwards, so the proxy can switch back.";
     "write-to-both", "Move it with dual writes", "plan=by-hand&capture=dual-writes&change-rate=0&rows=4&seed=1",
         "A shop’s table must move to a new database in seven steps. Step 1 is done: each client sends its writes to both \
          databases. Change a row, and follow that change.";
+    "stream-restart", "The stream restarts", "backlog=60&change-rate=2&apply-rate=5&writes=200&rows=1&seed=1000",
+        "The stream restarts, and repeats three changes. The row goes back to an older version before it catches up.",
+        &[(1, 0, "restart-stream")];
 
     ["Mistakes"]
     "copy-first", "Backfill before capture", "mistake=copy-first&seed=6",
@@ -54,13 +57,13 @@ lab_kit::presets! { LiveMigration::PARAMS;
         "One user in ten reads from the new database, and stays there.";
     "strangler-by-request", "Ten per cent of the requests",
         "plan=strangler&routing=request&rows=3&writes=200&seed=88",
-        "A user’s reads jump between the databases. On Many runs, press “Measure my run from Play”. \
-         Choose the users who meet both.";
+        "A user’s reads jump between the databases. On Check, under “How often? How slow?”, \
+         press “Measure my run from Play”. Choose the users who meet both.";
     "cqrs", "CQRS", "plan=cqrs&rows=3&writes=60&seed=1",
         "Commands go to the write store, and queries to a read store that follows it.";
     "services", "Shared or own databases", "plan=services&writes=400&seed=1",
-        "The same faults hit both designs. On Many runs, press “Measure my run from Play”. \
-         Choose the availability of a chain.";
+        "The same faults hit both designs. On Check, under “How often? How slow?”, \
+         press “Measure my run from Play”. Choose the availability of a chain.";
 }
 
 const SMALL: Small = Small {
@@ -223,7 +226,6 @@ impl Lab for LiveMigration {
             question: "How does a shop move to another database while its clients keep writing?",
             chapter: crate::TITLE,
             check: Some("Can a write at the wrong moment get lost?"),
-            picture: "A copier and a stream of changes fill a new table, and a proxy switches to it.",
             ..Card::NONE
         },
         params: LiveMigration::PARAMS,

@@ -42,6 +42,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "Clients write to one database only",
     judge: Judge::Proof(Proof {
         question: "Can the two databases differ for good?",
         harm: CONVERGES,

@@ -1,4 +1,4 @@
-//! The closed forms. Picture and *Many runs* lay them beside what the model measures.
+//! The closed forms. Picture and *Check* lay them beside what the model measures.
 
 use super::lesson::sources::{AVAILABILITY, GH_OST, STRANGLER};
 use super::params::{Capture, LiveMigration, Plan, Routing};

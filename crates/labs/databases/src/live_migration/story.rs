@@ -1,4 +1,4 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::params::LiveMigration;
@@ -9,7 +9,7 @@ use lab_kit::guide::{
 use lab_kit::play::Tested;
 
 use lab_kit::guide::Go::{
-    self, Clock, Do, From, InjectFault, Judged, Main, Reaches, Said, Skip, Touch,
+    self, Ask, Clock, Do, From, InjectFault, Judged, Main, Said, Skip, Touch,
 };
 use lab_kit::guide::Goal::{Avoid, Break, Keep, See};
 use lab_kit::guide::Look::{Figure, Law, Stage, Topic};
@@ -34,9 +34,17 @@ const STORY: &[Stop] = &[
          The new database never gets that write.",
     ),
     Stop::new(
-        &[From("seven-steps"), Said("step 1"), Skip, Said("the copier drops")],
+        &[
+            Ask(
+                "Clients could send each write to both databases. But if two writes arrive in different orders, the tables differ.",
+            ),
+            From("seven-steps"),
+            Said("step 1"),
+            Skip,
+            Said("the copier drops"),
+        ],
         Topic("capture"),
-        "So change data capture starts first. It streams each write from the old database’s log. This time soup \
+        "Change data capture avoids that. It starts first, and streams each write from the old database’s log. Soup \
          v2 arrives, and the copier drops its older v1.",
     ),
     Stop::new(
@@ -85,74 +93,6 @@ const STORY: &[Stop] = &[
         Topic("reads"),
         "CQRS, command query responsibility segregation, never switches. Writes go to a table. The stream updates \
          a ready-made page for reads. So a read can be stale.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[
-            From("by-hand"),
-            Do("step-1"),
-            Do("step-3"),
-            Do("step-4"),
-            Said("client B points"),
-            Do("step-5"),
-            Judged(COMPLETE),
-        ],
-        Stage,
-        "Steps 1, 3, 4 and 5 are taken, but not the backfill. Watch the new database: it lacks the older rows.",
-    ),
-    Stop::new(
-        &[From("read-by-id"), Said("is skipped")],
-        Stage,
-        "A trigger takes its id before the commit. Watch a lower id commit after a higher one was read. That \
-         change is skipped.",
-    ),
-    Stop::new(
-        &[From("dual-writes"), Said("client A writes rice"), Do("crash")],
-        Stage,
-        "A client crashes while its write is on the way to the new database. Compare the databases: only the old \
-         one has that write.",
-    ),
-    Stop::new(
-        &[From("early-switch"), Judged(COMPLETE)],
-        Stage,
-        "The cutover comes while an acknowledged write is still in the stream. Watch the clients: they cannot find \
-         it.",
-    ),
-    Stop::new(
-        &[From("no-way-back"), Judged(COMPLETE)],
-        Stage,
-        "After the cutover no stream runs backwards. Watch the rollback lose writes. Then compare the preset \
-         “Rollback”.",
-    ),
-    Stop::new(
-        &[From("catch-up"), Said("has caught up")],
-        Stage,
-        "Watch the backlog: its 60 changes need about 60 / (5 − 2) = 20 s. Then set Change rate to 6, and watch it \
-         grow.",
-    ),
-    Stop::new(
-        &[From("catch-up&rows=1"), Do("restart-stream"), Said("the stream overwrites")],
-        Stage,
-        "The stream restarts, and repeats three changes. Watch the row go back before it catches up.",
-    ),
-    Stop::new(
-        &[
-            From("strangler-by-request"),
-            Reaches("served", 190.0),
-            Said("user leaves"),
-            Skip,
-            Said("user leaves"),
-        ],
-        Stage,
-        "A tenth of the requests goes to the new database. Watch about 65 % of the users meet both databases. Set \
-         “Route by” to user, and none does.",
-    ),
-    Stop::new(
-        &[From("services"), Said("answer; own databases: 0"), Do("rename")],
-        Stage,
-        "Orders renames a column. Watch its neighbours: they fail only on the shared database.",
     ),
 ];
 
@@ -249,17 +189,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "The backfill is left out",
-        "A skipped change",
-        "A crash between dual writes",
-        "An early cutover",
-        "No rollback",
-        "Catching up with a backlog",
-        "The stream restarts",
-        "Routing by request or by user",
-        "A shared database",
-    ],
     scenario: Scenario::new(
         "plan change-rate apply-rate writes rows chunk backlog share reads services availability",
         &[Work::Count("served")],
@@ -272,7 +201,6 @@ pub const GUIDE: Guide = Guide {
     key_terms: "change data capture, backfill, cutover, dual writes, strangler fig",
     ending: "A backfill alone misses writes, and dual writes can arrive out of order. One ordered stream keeps two \
              databases in sync, for a move or for ever.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[
         Safeguard {

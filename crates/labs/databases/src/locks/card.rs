@@ -42,6 +42,8 @@ lab_kit::presets! { Settings::PARAMS;
         "Each site sees one wait. No site sees the cycle.";
     "optimistic", "Read, compute, validate, write", "workload=crossed&transactions=2&control=optimistic",
         "No transaction takes a lock. The second one to validate must start over.";
+    "backoff", "Backoff ends a livelock", "workload=crossed&transactions=2&control=no-wait&seed=1",
+        "Random pauses separate the restarts, until both transactions commit.";
 
     ["Numbers"]
     "one-cpu", "One CPU", "cpus=1&seed=1",
@@ -49,8 +51,8 @@ lab_kit::presets! { Settings::PARAMS;
     "thrashing", "Unlimited CPUs", "transactions=200&seed=1",
         "200 transactions run at once, and most of them wait. Set Control to optimistic.";
     "gray", "Gray’s formulas", "workload=updates&transactions=12&size=5&rows=1000&seed=1",
-        "Each transaction writes five random rows. On Many runs, press “Measure my run from Play”. \
-         Choose the waits or the deadlocks to see their \
+        "Each transaction writes five random rows. On Check, under “How often? How slow?”, \
+         press “Measure my run from Play”. Choose the waits or the deadlocks to see their \
          formulas.";
     "allocator", "The allocator of TLA+", "workload=allocator&transactions=3&seed=1",
         "Three clients may release a lock at any time. On Check, “Check my run from Play” counts the 400 published states.";
@@ -194,7 +196,6 @@ impl Lab for Locks {
             check: Some(
                 "In every order of the steps, do the commits have a serial order, and can every transaction finish?",
             ),
-            picture: "Transactions hold locks over time, and their waits close a cycle.",
             ..Card::NONE
         },
         params: Settings::PARAMS,

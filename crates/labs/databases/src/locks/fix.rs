@@ -43,6 +43,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "Preventing deadlocks by age",
     judge: Judge::Proof(Proof {
         question: "Can transactions wait for each other for ever?",
         harm: FINISH,

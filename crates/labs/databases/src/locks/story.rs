@@ -1,12 +1,12 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{ALL_COMMIT, ALONE, CLEAN, DEADLOCK, RESTARTS, SERIAL, VALID, WAITS};
 use lab_kit::guide::Go::{
-    self, Clock, Do, Events, From, InjectFault, Main, Reaches, Said, Skip, Tab, Touch,
+    self, Clock, Events, From, InjectFault, Main, Reaches, Said, Skip, Touch,
 };
 use lab_kit::guide::Goal::{AtLeast, Break, See};
-use lab_kit::guide::Look::{Figure, Stage, Topic};
+use lab_kit::guide::Look::{Figure, Topic};
 use lab_kit::guide::{
     Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -77,65 +77,6 @@ const STORY: &[Stop] = &[
         Topic("throughput"),
         "Compare the throughput, in commits a second. With one CPU locks win, because restarts waste its time. \
          With unlimited CPUs and high concurrency, optimistic control wins.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("shrinking"), Said("Bob reads"), Do("abort-a"), Said("that Ann rolled back")],
-        Stage,
-        "Ann releases x early, Bob reads it, and Ann aborts. Watch Bob: he has read a write that is rolled back. \
-         Holding locks until the commit prevents that.",
-    ),
-    Stop::new(
-        &[From("deadlock&deadlocks=wound-wait"), Said("Bob has rolled back")],
-        Stage,
-        "Under wound-wait, watch the older Ann abort Bob, so no cycle forms. Then set Deadlocks to wait-die: the \
-         younger Bob aborts himself instead of waiting.",
-    ),
-    Stop::new(
-        &[From("deadlock&deadlocks=lock-order"), END],
-        Stage,
-        "Watch both transactions lock x first, so that neither aborts. Then set Deadlocks to timeout: both abort.",
-    ),
-    Stop::new(
-        &[From("livelock&back-off=on"), END],
-        Stage,
-        "Backoff is on. Watch random pauses separate the restarts, until both transactions commit.",
-    ),
-    Stop::new(
-        &[From("three-managers"), Said("Cleo still waits")],
-        Stage,
-        "Watch the three sites: each sees one wait, and only the graphs together have a cycle. Then set Lock \
-         managers to central, and the deadlock is found.",
-    ),
-    Stop::new(
-        &[From("optimistic&mistake=late-write"), END],
-        Stage,
-        "Here a transaction writes some time after its validation. Watch Bob validate before Ann has written, so \
-         that both commit.",
-    ),
-    Stop::new(
-        &[
-            From("gray"),
-            Reaches("commits", 100.0),
-            Skip,
-            Tab("many=runs:10,turn:size:5:9:3,show:deadlocks"),
-        ],
-        Stage,
-        "Rows per transaction varies here. Follow the curve: deadlocks rise steeply, much nearer to the refined \
-         estimate than to Gray’s.",
-    ),
-    Stop::new(
-        &[
-            From("thrashing"),
-            Reaches("aborts", 50.0),
-            Skip,
-            Tab("many=runs:10,turn:control:0:2:3,show:throughput"),
-        ],
-        Stage,
-        "Compare the kinds of Control with unlimited CPUs: optimistic wins by far. Then set CPUs to 1 and \
-         Concurrency to 25: locks win.",
     ),
 ];
 
@@ -223,16 +164,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Locks released early",
-        "Wound-wait and wait-die",
-        "Locks in one order",
-        "Backoff ends a livelock",
-        "A deadlock across sites",
-        "A write after validation",
-        "Gray’s deadlock formula",
-        "Locks or optimistic control",
-    ],
     scenario: Scenario::new("workload cpus rows size", &[Work::Count("commits")]),
     ..Practice::NONE
 };
@@ -243,7 +174,6 @@ pub const GUIDE: Guide = Guide {
     ending: "Locks are pessimistic: they make a transaction wait, and waits can deadlock or pile up. Optimistic \
              control makes it start over, \
              which wastes work. So locks suit busy CPUs, and optimistic control suits idle ones.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[
         Safeguard {

@@ -37,6 +37,8 @@ lab_kit::presets! { Settings::PARAMS;
         "A reader arrives in the middle of a transfer, and must wait for its end.", &[(7, 10_500, "read")];
     "durability", "Durability: redo", "seed=1",
         "A confirmed transfer is only in the log when the power fails.", &[(6, 9_500, "cut-lose")];
+    "no-read-lock", "Isolation: a reader without a lock", "mistake=no-read-lock&seed=1",
+        "The reader takes no lock, so it does not wait. It sees 190 instead of 200.", &[(7, 10_500, "read")];
 
     ["Fsync"]
     "group-commit", "Group commit", "fsync=group&group-size=4&checkpoint-every=8&seed=1",
@@ -67,11 +69,11 @@ lab_kit::presets! { Settings::PARAMS;
 
     ["Measure"]
     "commits-at-risk", "Commits at risk", "fsync=later&checkpoint-every=1000&cut-every=500&seed=1",
-        "The power fails at random. On Many runs, press “Measure my run from Play”. \
-         Choose the lost commits: those of about half a window and half an fsync.";
+        "The power fails at random. On Check, under “How often? How slow?”, \
+         press “Measure my run from Play”. Choose the lost commits: those of about half a window and half an fsync.";
     "long-recovery", "Long recovery", "checkpoint-every=20&cut-every=2000&seed=1",
-        "The power fails at random. On Many runs, press “Measure my run from Play”. \
-         Choose the redo time: it follows the checkpoint interval.";
+        "The power fails at random. On Check, under “How often? How slow?”, \
+         press “Measure my run from Play”. Choose the redo time: it follows the checkpoint interval.";
 }
 
 const SMALL: Small = Small {
@@ -213,7 +215,6 @@ impl Lab for WriteAheadLog {
             question: "What does “committed” mean when the power fails?",
             chapter: crate::TITLE,
             check: Some("Can a power cut lose a confirmed commit, or leave a transfer half done?"),
-            picture: "Pages and log records go from memory down to the disk.",
             ..Card::NONE
         },
         params: Settings::PARAMS,

@@ -45,6 +45,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
     ],
+    lesson_at: "first repeats history, and then takes back what had no commit",
     judge: Judge::Proof(Proof {
         question: "Can a power cut leave a transfer half done?",
         harm: ATOMIC,

@@ -1,12 +1,12 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{
     ATOMIC, CONSISTENT, COVERED, CUT_OFF, DURABLE, INTACT, ISOLATED, ONCE, REDOES, REFUSES, WAITS,
 };
-use lab_kit::guide::Go::{self, Do, From, InjectFault, Main, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{self, Ask, Do, From, InjectFault, Main, Said, Skip, Touch};
 use lab_kit::guide::Goal::{AtLeast, Break, Keep, See};
-use lab_kit::guide::Look::{self, Law, Stage, Topic};
+use lab_kit::guide::Look::{self, Law, Topic};
 use lab_kit::guide::{
     Challenge, Gesture, Guess, Guide, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -35,7 +35,13 @@ const STORY: &[Stop] = &[
          fails after Ann’s page: 10 are gone.",
     ),
     Stop::new(
-        &[From("with-log"), Said("calls fsync")],
+        &[
+            Ask(
+                "A transfer changes two pages. A power cut between their two writes leaves the transfer half done.",
+            ),
+            From("with-log"),
+            Said("calls fsync"),
+        ],
         PLAIN,
         "A write-ahead log prevents that. The database first logs both changes, then a commit record. \
          The system call fsync forces them from the write cache to the disk.",
@@ -70,59 +76,6 @@ const STORY: &[Stop] = &[
         "Each fsync takes time. This database confirms first, and syncs later: asynchronous commit. It is faster, \
          but the \
          power cut loses two confirmed transfers.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("consistency"), Said("refuses")],
-        Stage,
-        "This is the C of ACID. A transfer would make Ann’s balance negative. Watch the database refuse it.",
-    ),
-    Stop::new(
-        &[From("isolation&mistake=no-read-lock"), Said("the reader sees")],
-        Stage,
-        "This is the I of ACID. The reader takes no lock, so it does not wait. Watch it see 190 instead of 200.",
-    ),
-    Stop::new(
-        &[From("group-commit"), CONFIRMED],
-        Stage,
-        "Watch one fsync confirm four transfers. Many runs measures 178 commits a second, and 99 with an fsync for \
-         each commit.",
-    ),
-    Stop::new(
-        &[From("lying-disk"), Said("transfer 2 is confirmed")],
-        Stage,
-        "Watch transfer 2: it is confirmed while its records are still in the cache. Play on: the power cut loses \
-         it.",
-    ),
-    Stop::new(
-        &[From("torn-page"), Said("replaces")],
-        Stage,
-        "Watch the full-page image in the log replace Bob’s torn page. Then switch Full-page images off, and the \
-         database cannot open.",
-    ),
-    Stop::new(
-        &[From("recovery-cut-off"), Said("during recovery"), Said("skips")],
-        Stage,
-        "A page keeps the number of its last record, the LSN. Watch the second redo skip record 1. Without the \
-         LSN, Ann would pay twice.",
-    ),
-    Stop::new(
-        &[From("wal-reset"), Said("as done")],
-        Stage,
-        "Watch the checkpoint’s mark: it lies beyond the end of the log. Recovery will skip the next transfer. The \
-         bug is simplified here.",
-    ),
-    Stop::new(
-        &[
-            From("long-recovery"),
-            Tab("many=runs:20,turn:checkpoint-every:4:256:7,show:commit_rate"),
-        ],
-        Stage,
-        "The parameter “Checkpoint every” varies here. Follow the curve: throughput peaks near 32. Young’s \
-         formula, in the \
-         lesson, gives 37.",
     ),
 ];
 
@@ -207,16 +160,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Consistency: a constraint",
-        "Isolation: a reader without a lock",
-        "Group commit",
-        "A disk that lies",
-        "A torn page",
-        "Crash during recovery",
-        "SQLite’s WAL-reset bug",
-        "How often to checkpoint",
-    ],
     scenario: Scenario::new("transfers cut-every torn-pages fsync-time", &[Work::Count("commits")]),
     ..Practice::NONE
 };
@@ -224,9 +167,8 @@ pub(super) const PRACTICE: Practice = Practice {
 pub const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "write-ahead log, fsync, durability, atomicity, checkpoint",
-    ending: "A synced commit record made the transfer durable, and the log made it atomic. For the C and \
-             the I of ACID, overdraw an account or read during a transfer.",
-    tries: TRIES,
+    ending: "A synced commit record made the transfer durable, and the log made it atomic. In Play, presets \
+             show the C and the I of ACID.",
     challenges: CHALLENGES,
     safeguards: &[
         Safeguard {
@@ -251,6 +193,7 @@ pub const GUIDE: Guide = Guide {
         "consistency",
         "isolation",
         "durability",
+        "no-read-lock",
         "group-commit",
         "fsync-later",
         "lying-disk",

@@ -24,7 +24,6 @@ impl Lab for Chat {
                 Role::Shortcut("Open a real room", "?real=lobby"),
                 Role::Tagline("A real chat, with rooms"),
             ],
-            ..Card::NONE
         },
         params: PARAMS,
         presets: PRESETS,

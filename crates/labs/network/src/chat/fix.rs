@@ -46,6 +46,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
     ],
+    lesson_at: "Resend, with the same id",
     judge: Judge::Proof(Proof {
         question: "Can a message be lost?",
         harm: NOTHING_LOST,

@@ -1,9 +1,9 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::model::{Chat, Policy};
 use super::properties::{NO_DOUBLE, NO_GAP, NO_LOSS, NOTHING_LOST, RECOGNISED, SAME_ORDER, WITHIN};
-use lab_kit::guide::Go::{Clock, Do, Events, From, Judged, Main, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Clock, Do, Events, From, Judged, Main, Rest, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Hazard, Look, Practice, Safeguard, Scenario, Stop,
     Task, Work,
@@ -74,6 +74,10 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[
+            Ask(
+                "A message can be lost with its connection, and Ada’s client cannot tell. Bob should \
+                 see each message exactly once.",
+            ),
             Said("Ada resends"),
             Clock(0.4),
             lab_kit::until!(Chat, |state| state.waits((0, 1))),
@@ -120,47 +124,6 @@ const STORY: &[Stop] = &[
         Look::Stage,
         "A correct server sends in log order. A message’s place in the log is its offset. Bob is disconnected at \
          offset 1. He resumes there, and gets A1, then A2.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("two-by-hand&cues="), Do("say 1"), Do("crash 1"), Said("Bob sees A1")],
-        Look::Stage,
-        "Ada’s server crashes while A1 is in flight. Watch her reconnect to the other server and resend the \
-         message.",
-    ),
-    Stop::new(
-        &[From("by-time"), Judged(NO_GAP)],
-        Look::Law(NO_GAP),
-        "Ada resumes by time instead of by offset. A1 was written before B1 but stored after it. Watch her \
-         window: she never sees A1.",
-    ),
-    Stop::new(
-        &[From("early-welcome"), Judged(NO_DOUBLE)],
-        Look::Law(NO_DOUBLE),
-        "Bob resumes at a server that does not have A1 yet. Watch that server get A1 later, and send it to Bob \
-         again.",
-    ),
-    Stop::new(
-        &[From("slow-reader"), Said("Bob sees A1"), Skip, Said("too slowly")],
-        Look::Stage,
-        "Cleo reads slowly. Watch her send queue fill up, until the server disconnects her to protect its memory.",
-    ),
-    Stop::new(
-        &[From("by-hand&cues="), Tab("check")],
-        Look::Stage,
-        "The model checker tries every order of deliveries, a disconnect and a crash. With message ids and \
-         offsets, no property is violated.",
-    ),
-    Stop::new(
-        &[
-            From("two-servers&after-a-cut=never-again"),
-            Tab("many=runs:100,nature:0:0:10000000,show:lost"),
-        ],
-        Look::Stage,
-        "Measure how many messages are lost without resending, with a random fault about every \
-         ten seconds.",
     ),
 ];
 
@@ -280,14 +243,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "A server crashes",
-        "Resuming by time",
-        "A lagging server",
-        "A slow reader",
-        "Model-check the chat",
-        "Losses without resending",
-    ],
     scenario: Scenario::new("people rooms talk latency storing", &[Work::Count("stream")]),
     unlisted: &["exactly-once"],
     ..Practice::NONE
@@ -298,7 +253,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "message id, offset, acknowledgement, at least once, idempotent",
     ending: "After a disconnect, a client cannot know what arrived. The message id made resending safe, and the \
              offset gave everybody the same conversation.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &[

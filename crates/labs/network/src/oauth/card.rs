@@ -17,7 +17,8 @@ use lab_kit::{Card, CheckSpec, Data, Lab, MeasureSpec, Spec};
 lab_kit::presets! { Login::PARAMS;
     ["The code flow"]
     "code-flow", "All checks on", "seed=1",
-        "Alice logs in with state and PKCE. Mallory reads each code, and cannot use it while “Phishing” is off.";
+        "Alice logs in, and both sites make every check. Mallory reads each code, and cannot use it while \
+         “Phishing” is off.";
     "log-in", "Log in yourself", "by-hand=on&seed=1",
         "The site Photos wants data from your account at the site Accounts, but must not see your password. \
          Press “Log in”.";
@@ -196,7 +197,6 @@ impl Lab for Login {
             check: Some(
                 "Can Mallory get past the checks, with any number of moves made from what she knows?",
             ),
-            picture: "A sequence diagram of a browser, two sites and an attacker, with the secrets that each message carries.",
             ..Card::NONE
         },
         params: Login::PARAMS,

@@ -35,6 +35,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "A stolen code",
     judge: Judge::Proof(Proof {
         question: "Can Mallory log in as Alice?",
         harm: NO_TAKEOVER,

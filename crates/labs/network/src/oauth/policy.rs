@@ -1,4 +1,4 @@
-//! The checks of the two sites, as pure functions. The tab *For real* judges real tokens by [`admit`] too.
+//! The checks of the two sites, as pure functions. *For real*, in *Play*, judges real tokens by [`admit`] too.
 
 use super::params::Mistake;
 

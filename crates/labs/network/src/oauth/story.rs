@@ -1,13 +1,11 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{
     AT_ONCE, CODE_REFUSED, EXPIRES, FORUM_REFUSED, LURE_REFUSED, NO_CSRF, NO_TAKEOVER, NO_TOKEN,
     OLD_REFUSED, ONE_SITE, REMOVED_REFUSED, THEFT_WORKS, UNCHANGED,
 };
-use lab_kit::guide::Go::{
-    Clock, Do, Events, From, InjectFault, Judged, Main, Said, Skip, Tab, Touch,
-};
+use lab_kit::guide::Go::{Clock, Do, Events, From, InjectFault, Judged, Main, Said, Skip, Touch};
 use lab_kit::guide::Goal::{Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{
@@ -19,7 +17,7 @@ use lab_kit::play::Tested;
 /// The topic whose picture leaves out the state and Mallory.
 pub(super) const CODE_ALONE: &str = "code";
 /// The topic whose picture leaves out the state.
-pub(super) const PKCE_ALONE: &str = "pkce";
+pub(super) const THEFT_ALONE: &str = "theft";
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("Mallory"),
@@ -99,67 +97,9 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[From("stolen-code"), Said("issues Alice"), Skip, Judged(NO_TAKEOVER)],
-        Law(NO_TAKEOVER),
-        "Now the URL with Alice’s code leaks. Mallory begins her own login, with her own state, and brings that \
-         code to Photos first. She is logged in as Alice.",
-    ),
-    Stop::new(
-        &[
-            From("stolen-code&pkce=s256-guarded"),
-            Said("Alice begins"),
-            Skip,
-            Said("Accounts refuses"),
-            Main,
-            Said("Mallory’s browser shows"),
-        ],
-        Topic(PKCE_ALONE),
-        "PKCE: Photos makes a secret verifier for each login. Accounts binds the code to its hash, the challenge. \
-         Mallory’s login has another verifier, and fails.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("removed"), Judged(AT_ONCE)],
-        Law(AT_ONCE),
-        "Alice’s permissions are in her token, and she is taken off the list. Watch her token still open the album.",
-    ),
-    Stop::new(
-        &[From("removed&rights=list"), Judged(REMOVED_REFUSED)],
-        Stage,
-        "Alice is taken off the list again, but Photos reads its access control list. Watch Photos refuse her next \
-         request.",
-    ),
-    Stop::new(
-        &[From("forged"), Judged(UNCHANGED)],
-        Law(UNCHANGED),
-        "Photos does not check the signature. Watch Mallory write Alice’s name into a token, and read the album.",
-    ),
-    Stop::new(
-        &[From("no-state"), Judged(NO_CSRF)],
-        Law(NO_CSRF),
-        "This login has neither state nor PKCE. Watch one link log Alice in as Mallory.",
-    ),
-    Stop::new(
-        &[From("public-client"), Judged(NO_TOKEN)],
-        Law(NO_TOKEN),
-        "This app has no secret. Watch Mallory bring the stolen code straight to Accounts, and get the token.",
-    ),
-    Stop::new(
-        &[From("leaked-request"), Judged(NO_CSRF)],
-        Law(NO_CSRF),
-        "Alice’s request leaks, so Mallory’s code is bound to Alice’s challenge. Watch every check pass.",
-    ),
-    Stop::new(
-        &[From("phishing"), Judged(NO_TAKEOVER)],
-        Law(NO_TAKEOVER),
-        "Mallory writes the request, so Alice’s code is bound to Mallory’s challenge. Watch the code: PKCE cannot \
-         protect it.",
-    ),
-    Stop::new(
-        &[From("code-flow"), Tab("check")],
-        Stage,
-        "Run the grids. They show which check stops which attack, compared with RFC 9700.",
+        Topic(THEFT_ALONE),
+        "Now the URL with Alice’s code leaks. Mallory begins her own login, and brings that code to Photos first. \
+         She is logged in as Alice.",
     ),
 ];
 
@@ -269,16 +209,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Permissions in a token",
-        "Permissions in a list",
-        "A forged token",
-        "Lured into another account",
-        "An app without a secret",
-        "The request leaks",
-        "Mallory writes the request",
-        "Which check stops which attack",
-    ],
     scenario: Scenario::new("login leak phishing", &[Work::Count("served")]),
     ..Practice::NONE
 };
@@ -286,9 +216,8 @@ pub(super) const PRACTICE: Practice = Practice {
 pub const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "access token, authorization code flow, PKCE, CSRF, single sign-on",
-    ending: "Each check makes a stolen secret worth less. Expiry limits a token’s time, and the audience limits its \
-             place. State and PKCE tie a code to one login.",
-    tries: TRIES,
+    ending: "Expiry limits how long a stolen token works, and the audience limits where. But a login’s code travels in \
+             a URL, and one leaked code gave Mallory Alice’s account.",
     challenges: CHALLENGES,
     safeguards: &[
         pkce_shield("login=code-flow&pkce=s256-guarded"),

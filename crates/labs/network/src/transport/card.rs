@@ -59,7 +59,6 @@ impl Lab for Transport {
             check: Some(
                 "Whichever packet is lost, does TCP deliver all data in order? And UDP, with Protocol set to udp?",
             ),
-            picture: "One sentence goes by TCP and by UDP, and a word is lost",
             ..Card::NONE
         },
         params: Transport::PARAMS,

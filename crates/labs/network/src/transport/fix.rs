@@ -37,6 +37,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(1),
     ],
+    lesson_at: "Repairing a loss",
     judge: Judge::Proof(Proof {
         question: "Can TCP fail to deliver a word?",
         harm: ARRIVES,

@@ -1,9 +1,9 @@
-//! The questions of *Check* and *Many runs*.
+//! The questions of *Check*.
 
 use lab_kit::question::Measure::Metric;
 use lab_kit::question::{CheckQuestion, Curve, Failures, Fix, ManyQuestion, Quantity, Questions};
 
-pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY).with_proof("loss");
+pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
 const THREE: &str = "three packets of data and a window of two";
 

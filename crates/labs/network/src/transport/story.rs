@@ -1,13 +1,11 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{
     AGREE, ARRIVES, BLOCKED, CONNECT, DIRECT, DUPLICATE, ONCE, ORDER, RESET, ROOM, TIMED_OUT,
     UDP_ARRIVES, UDP_ORDER,
 };
-use lab_kit::guide::Go::{
-    Clock, From, InjectFault, Judged, Main, Reaches, Rest, Said, Skip, Tab, Touch,
-};
+use lab_kit::guide::Go::{Ask, Clock, From, InjectFault, Judged, Main, Rest, Said, Skip, Touch};
 use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
@@ -53,7 +51,12 @@ const STORY: &[Stop] = &[
          hole is filled: head-of-line blocking.",
     ),
     Stop::new(
-        &[Said("reads TCP packet 2"), Main, Rest],
+        &[
+            Ask("The network has lost the word “not”. TCP will still deliver the whole sentence."),
+            Said("reads TCP packet 2"),
+            Main,
+            Rest,
+        ],
         Stage,
         "The server kept asking for packet 2, so the client resent it: a retransmission. TCP delivers the whole \
          sentence in order, but late. UDP never fills its hole.",
@@ -75,61 +78,6 @@ const STORY: &[Stop] = &[
         Stage,
         "Congestion control protects the network. TCP begins with 10 packets and doubles that each round trip: \
          slow start. Once connected, a megabyte needs seven round trips.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("back-off"), Said("loses TCP packet 7"), Skip, Said("4000 ms expires")],
-        Stage,
-        "The last word is lost three times, and only a timeout can notice that. Watch the timeout double: 1, 2, \
-         4 seconds.",
-    ),
-    Stop::new(
-        &[From("old-syn"), Said("gets the reset")],
-        Stage,
-        "The SYN of an earlier connection arrives. Watch the server wait for a third packet, get a reset, and open \
-         nothing.",
-    ),
-    Stop::new(
-        &[From("two-way"), Judged(AGREE)],
-        Law(AGREE),
-        "An old SYN meets a two-way handshake. Watch the server open a connection that the client never asked for.",
-    ),
-    Stop::new(
-        &[From("wrap"), Judged(ORDER)],
-        Law(ORDER),
-        "Packets are numbered with one bit, and the first word is delayed. Watch the server take it for the third, \
-         which has the same number.",
-    ),
-    Stop::new(
-        &[From("alternating-bit"), Tab("check")],
-        Stage,
-        "Check the alternating bit, where packets keep their order. However many are lost, \
-         one bit is enough in all 240 states.",
-    ),
-    Stop::new(
-        &[From("sawtooth"), Reaches("round_trips", 45.0), Skip, Reaches("round_trips", 58.0)],
-        Stage,
-        "A file is sent with 1 % loss. Watch each loss halve the window. TCP stays near Mathis’s 12.2 packets in a \
-         round trip.",
-    ),
-    Stop::new(
-        &[From("call"), Rest],
-        Stage,
-        "Two browsers connect by WebRTC. Watch Alice’s first packet: Bob’s router drops it, but it opens her own \
-         router for Bob.",
-    ),
-    Stop::new(
-        &[From("relay"), Rest],
-        Stage,
-        "Alice has a symmetric NAT. Watch it send to Bob from another port than STUN saw. So the call needs the \
-         TURN server.",
-    ),
-    Stop::new(
-        &[From("overtaking"), Tab("check")],
-        Stage,
-        "Here packets arrive in any order. Check TCP. Then set Sequence number to 1 bit, and check again.",
     ),
 ];
 
@@ -201,17 +149,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Exponential backoff",
-        "An old SYN",
-        "A two-way handshake",
-        "Sequence numbers wrap",
-        "The alternating bit",
-        "The sawtooth",
-        "A call through two routers",
-        "A call that needs a relay",
-        "Packets in any order",
-    ],
     scenario: Scenario::new(
         "example loss packets round-trip reading overtaking",
         &[Work::Count("read")],
@@ -224,7 +161,6 @@ pub const GUIDE: Guide = Guide {
     key_terms: "three-way handshake, retransmission, head-of-line blocking, flow control, congestion control",
     ending: "TCP turns packets that get lost into a complete, ordered stream. It pays with latency: it waits for the \
              handshake, for resends, and for its window. UDP never waits, and promises nothing.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[Safeguard {
         under: "mistake=none",

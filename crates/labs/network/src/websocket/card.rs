@@ -20,7 +20,6 @@ impl Lab for WebSocket {
                 Role::Shortcut("Send a message", "?tab=play"),
                 Role::Tagline("The server sends without being asked"),
             ],
-            ..Card::NONE
         },
         params: params::PARAMS,
         presets: presets::PRESETS,

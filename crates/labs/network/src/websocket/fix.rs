@@ -8,7 +8,7 @@ pub(super) const FIX: FixSpec = FixSpec {
     form: Form::Repair,
     choices: &[
         Choice::new(
-            "Replace the WebSocket with plain HTTP polling",
+            "Queue each message on the server until the page polls",
             "way=polling",
             Violates(
                 NOTHING,
@@ -17,7 +17,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
         Choice::new(
-            "Tell the server which message came last",
+            "Number each message, and reconnect with the last number",
             "cursor=on",
             Costs(
                 "The page reconnects with a cursor, the number of its last message, and the server resends all later \
@@ -26,7 +26,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(1),
         Choice::new(
-            "Reconnect within 100 ms of a disconnect",
+            "Reconnect in 100 ms, before the next message is sent",
             "retry=100",
             Violates(
                 NOTHING,
@@ -36,7 +36,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(1),
         Choice::new(
-            "Use server-sent events, which reconnect by themselves",
+            "Use server-sent events, so the browser restores the stream",
             "way=events",
             Violates(
                 NOTHING,
@@ -45,6 +45,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "When the connection breaks",
     judge: Judge::Proof(Proof {
         question: "Can the page miss a message?",
         harm: NOTHING,

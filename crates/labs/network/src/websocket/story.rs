@@ -1,10 +1,10 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::model::Link;
 use super::properties::{EVENTS, LONG_POLLING, NOTHING, POLLING, SERVER, SOCKET};
 use super::transport::Transport;
-use lab_kit::guide::Go::{self, Clock, Do, Fire, From, Judged, Reaches, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{self, Ask, Clock, Do, Fire, From, Judged, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -101,6 +101,9 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[
+            Ask(
+                "The connection broke, and news 2 never reached the page. The page must not miss any message.",
+            ),
             slow!("&way=websocket&cues=F2_7.1c840Snews_.3fggScut"),
             Said("news 1 arrived"),
             Skip,
@@ -110,45 +113,6 @@ const STORY: &[Stop] = &[
         Look::Stage,
         "This time the page reconnects with a cursor, the number of the last news that it \
          received. The server resends news 2: late, but not lost.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("way=events&seed=3"), Said("input 1 arrived")],
-        Look::Stage,
-        "Server-sent events are one response that never ends. Watch news arrive at once. The page’s input needs a \
-         request of its own.",
-    ),
-    Stop::new(
-        &[
-            From("side-by-side&poll-every=200"),
-            Said("WebSocket: news 1 arrived"),
-            Skip,
-            Reaches("poll_bytes", 5000.0),
-        ],
-        Look::Topic(WITH_SOCKET),
-        "This page polls as fast as possible. Compare its bytes of overhead with those of the WebSocket.",
-    ),
-    Stop::new(
-        &[
-            From("way=polling&latency=500&keep-alive=off&words-every=20000&seed=3"),
-            Said("news 1 arrived"),
-        ],
-        Look::Stage,
-        "Each request opens a new connection, on a slow network. Watch every poll wait for a TCP handshake first.",
-    ),
-    Stop::new(
-        &[From("between-two-polls"), Judged(LONG_POLLING)],
-        Look::Law(LONG_POLLING),
-        "This long polling has no cursor. Watch news that comes between two requests: it is lost, though no \
-         connection breaks.",
-    ),
-    Stop::new(
-        &[From("way=websocket&cursor=off"), Tab("check")],
-        Look::Stage,
-        "This WebSocket has no cursor. Let the model checker find the shortest counterexample in which it loses a \
-         text.",
     ),
 ];
 
@@ -247,13 +211,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Server-sent events",
-        "Polling as fast as possible",
-        "A connection for each poll",
-        "Long polling without a cursor",
-        "A WebSocket loses a text",
-    ],
     scenario: Scenario::new(
         "news-every words-every latency way",
         &[Work::State("texts for the page", |machine| {
@@ -270,7 +227,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "polling, long polling, server-sent events, upgrade handshake, cursor",
     ending: "A server can push only over an open connection. Server-sent events use it in one direction, a \
              WebSocket in both. When it broke, only a cursor saved the news.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &["send", "between-two-polls", "back-without-a-word", "sent-is-not-heard"],

@@ -47,7 +47,6 @@ impl Lab for OwnProtocol {
             question: "Does a protocol that you wrote survive lost messages and crashes?",
             chapter: crate::TITLE,
             check: Some("Can any order of messages, timers and faults break this script?"),
-            picture: "Three servers run your code, and a model checker finds its bugs.",
             roles: &[Role::CodeJudge, Role::Shortcut("Protocols", "?tab=play")],
         },
         params: Params::PARAMS,

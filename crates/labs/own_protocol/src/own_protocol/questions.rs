@@ -1,10 +1,10 @@
-//! The questions of *Check* and *Many runs*. They are about the story's scripts: `judge` answers for a learner's own.
+//! The questions of *Check*. They are about the story's scripts: `judge` answers for a learner's own.
 
 use super::story::SPREAD;
 use lab_kit::question::Measure::Metric;
 use lab_kit::question::{CheckQuestion, Curve, Fix, ManyQuestion, Quantity, Questions};
 
-pub const QUESTIONS: Questions = Questions::new(CHECK, MANY).with_proof("repaired");
+pub const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new("loss", "Can one lost message keep a value from a server for ever?", SPREAD)

@@ -1,11 +1,11 @@
-//! The story, things to try, and challenges.
+//! The story and the challenges.
 
 use super::exercises::Key;
 use super::lesson;
 use super::properties::{DONE, RUNS};
-use lab_kit::guide::Go::{self, Do, From, Hold, Judged, Lose, Main, Rest, Said, Skip, Touch};
+use lab_kit::guide::Go::{self, Do, From, Judged, Lose, Main, Rest, Said, Skip, Touch};
 use lab_kit::guide::Goal::AtMost;
-use lab_kit::guide::Look::{Law, Stage, Topic};
+use lab_kit::guide::Look::{Law, Topic};
 use lab_kit::guide::{
     Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -14,8 +14,6 @@ use lab_kit::play::Tested;
 
 pub const SPREAD: &str = Key::Broadcast.exercise().goal.name;
 const UNIQUE: &str = Key::UniqueIds.exercise().safety.name;
-const ONCE: &str = Key::PayOnce.exercise().safety.name;
-const ORDERED: &str = Key::OrderedLog.exercise().safety.name;
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("n1."),
@@ -121,34 +119,6 @@ const SECOND_ID: &[Go] = &[
     Judged(UNIQUE),
 ];
 
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[
-            From("resend&requests=1"),
-            Said("n3 receives"),
-            Lose("ack 7*from n3"),
-            Said("n3 receives"),
-        ],
-        Stage,
-        "The acknowledgement of n3 is lost. Watch n1 resend 7. The duplicate does no harm, because n3 keeps a set.",
-    ),
-    Stop::new(
-        &[From("pay-once&requests=1"), Said("n2 receives"), Lose("done"), Judged(ONCE)],
-        Law(ONCE),
-        "The reply of the bank n2 is lost. Watch the shop n1 resend the charge. This duplicate is charged too.",
-    ),
-    Stop::new(
-        SECOND_ID,
-        Law(UNIQUE),
-        "Server n1 counts its ids in memory. Watch it crash, and give its first id a second time.",
-    ),
-    Stop::new(
-        &[From("ordered-log&requests=2"), Said("answers"), Hold("to n3", 1_500), Judged(ORDERED)],
-        Law(ORDERED),
-        "The first message to n3 is slow. Watch the second message overtake it, so that the logs differ.",
-    ),
-];
-
 const COUNT: usize = Key::ALL.len();
 
 /// A constant array with a value for each exercise, by its place in [`Key::ALL`].
@@ -251,12 +221,6 @@ pub(super) const TESTED: &[Tested] = &{
 };
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "A harmless duplicate",
-        "A harmful duplicate",
-        "A forgotten counter",
-        "An overtaken message",
-    ],
     scenario: Scenario::new("requests servers exercise example", &[Work::Seen(DONE)]),
     ..Practice::NONE
 };
@@ -266,7 +230,6 @@ pub const GUIDE: Guide = Guide {
     key_terms: "model checking, counterexample, invariant, liveness, linearizable",
     ending: "Model checking found three counterexamples. One invariant always held: no server invents a value. \
              Now write your own protocols in Play, up to a linearizable store.",
-    tries: TRIES,
     challenges: CHALLENGES,
     // The parameters do not know the script of a link, so these words are true of every script.
     safeguards: &[Safeguard {

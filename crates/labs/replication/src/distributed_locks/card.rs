@@ -21,6 +21,8 @@ lab_kit::presets! { OneSeat::PARAMS;
         "Buyer A pauses while it pays. Its lock expires, and the seat is sold twice.";
     "tokens", "Tokens are not enough", "guard=token-on-write&pause=13&seats=1&seed=1&cues=Sstall",
         "Both buyers read that the seat is free. Their writes arrive in token order, so both are accepted.";
+    "blind-delete", "Releasing another’s lock", "guard=only-if-free&mistake=blind-delete&pause=13&seats=1&seed=1&cues=Sstall",
+        "A release does not compare the lock’s owner. Buyer A resumes after its lock has expired, and deletes the lock of B.";
 
     ["Locks in the database"]
     "row", "Row lock", "lock=row&seats=2&seed=1&cues=Sstall",
@@ -62,6 +64,7 @@ const TRIALS: &[Trial] = &[
     Broken("seats=1&punctual=on", "pauses=1", ONCE, 19),
     Breaks("paused", ONCE),
     Breaks("tokens", ONCE),
+    Breaks("blind-delete", OWN),
     Breaks("jump", ONCE),
     Breaks("after", ONCE),
     Breaks("crosswise", ENDS),
@@ -120,7 +123,6 @@ impl Lab for OneSeat {
             question: "How is a seat sold only once, when its buyer may pause for a minute?",
             chapter: crate::TITLE,
             check: Some("Can any order of requests, pauses and expiries sell one seat twice?"),
-            picture: "Two locks and a pause as bars in time, above a seat that is sold twice.",
             ..Card::NONE
         },
         params: OneSeat::PARAMS,

@@ -8,7 +8,7 @@ pub(super) const FIX: FixSpec = FixSpec {
     form: Form::Repair,
     choices: &[
         Choice::new(
-            "Take the lock on three servers",
+            "Take the lock on a majority of three servers",
             "lock=redlock&servers=3",
             Violates(
                 ONCE,
@@ -21,13 +21,13 @@ pub(super) const FIX: FixSpec = FixSpec {
             "guard=token-on-write",
             Violates(
                 ONCE,
-                "Each lock has a higher number, its token. The lock of A expires, and both buyers read that the seat is \
+                "Each lock has a higher number, its fencing token. The lock of A expires, and both buyers read that the seat is \
                  free. Then A writes with token 1, and B with token 2. Neither token is old, so both writes pass.",
             ),
         )
         .in_code(2),
         Choice::new(
-            "Let the lock last for a whole minute",
+            "Raise the lock’s TTL from 10 to 60 seconds",
             "lifetime=60",
             Violates(
                 ONCE,
@@ -36,14 +36,15 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
         Choice::new(
-            "Write only if the seat is still free",
+            "Repeat the buyer’s check in the write",
             "guard=only-if-free",
             Costs(
-                "The database checks and sells in one step, so it does not matter which buyer holds the lock. The \
-                 cost: the late buyer has already paid, and needs a refund.",
+                "This is a conditional write: the database sells the seat only if it is still free, in one step. \
+                 So it does not matter which buyer holds the lock. The cost: the late buyer has already paid, and needs a refund.",
             ),
         ),
     ],
+    lesson_at: "When the holder only pauses",
     judge: Judge::Proof(Proof {
         question: "Can a seat be sold twice?",
         harm: ONCE,

@@ -1,11 +1,11 @@
-//! The questions of *Check* and *Many runs*.
+//! The questions of *Check*.
 
 use kernel::Span;
 use kernel::sweep::Length;
 use lab_kit::question::Measure::Metric;
 use lab_kit::question::{CheckQuestion, Curve, Fix, ManyQuestion, Quantity, Questions};
 
-pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY).with_proof("tokens");
+pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
 const ONCE: &str = "No seat is sold twice";
 const ONE_SEAT: &str = "two buyers, one seat and one Redis server";

@@ -1,10 +1,10 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{ENDS, ONCE, OWN, SOLD_OUT, TWO};
 use super::rules::{OneSeat, Phase};
-use lab_kit::guide::Go::{self, Do, From, Judged, Main, Rest, Said, Skip, Tab, Touch};
-use lab_kit::guide::Look::{Figure, Law, Named, Stage};
+use lab_kit::guide::Go::{self, Do, From, Judged, Main, Said, Touch};
+use lab_kit::guide::Look::{Law, Named, Stage};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -42,85 +42,6 @@ const STORY: &[Stop] = &[
         &[Judged(ONCE), Main, ANSWERED],
         Stage,
         "Buyer A resumes, still believes that it holds the lock, and writes. The seat is sold twice.",
-    ),
-    Stop::new(
-        &[
-            From("paused&pause=20&guard=token-on-write"),
-            Said("gets token 2"),
-            Said("free"),
-            Skip,
-            Said("rejects"),
-            Main,
-            ANSWERED,
-        ],
-        Stage,
-        "Again, but each lock comes with a growing number, a fencing token. B writes with token 2, so the database rejects the late token 1 of A.",
-    ),
-    Stop::new(
-        &[From("tokens"), Said("expires"), Skip, Judged(ONCE), Main, ANSWERED],
-        Stage,
-        "With a shorter pause, A writes while B still pays. Token 1 arrives before token 2, so both pass: sold twice again. No token was checked when B read the seat.",
-    ),
-    Stop::new(
-        &[
-            From("tokens&guard=only-if-free"),
-            Said("B reads"),
-            Skip,
-            Said("rejects"),
-            Main,
-            ANSWERED,
-        ],
-        Stage,
-        "The fix is a conditional write: the database sells a seat only if it is still free, in one step. Buyer A \
-         gets the seat, and B gets a refund.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("tokens&guard=token-on-read-too"), Said("rejects")],
-        Stage,
-        "Here reads record their token too. Watch B's read raise the seat's token to 2, so that A's write is \
-         rejected.",
-    ),
-    Stop::new(
-        &[From("jump"), Judged(ONCE)],
-        Named("Redis 3"),
-        "This is Kleppmann's first counterexample to Redlock. One clock jumps. Watch both buyers get three of five \
-         servers.",
-    ),
-    Stop::new(
-        &[From("before&seats=1"), Said("checks its clock")],
-        Named("Buyer A"),
-        "This is Kleppmann's second counterexample: A pauses before it reads the responses. Watch Redlock's time \
-         check catch this pause.",
-    ),
-    Stop::new(
-        &[From("after&seats=1"), Judged(ONCE)],
-        Law(ONCE),
-        "Here A pauses after the time check. Watch Redlock sell the seat twice.",
-    ),
-    Stop::new(
-        &[From("tokens&guard=only-if-free&mistake=blind-delete"), Judged(OWN)],
-        Law(OWN),
-        "A release does not compare the lock’s owner. Watch A resume and delete the lock of B.",
-    ),
-    Stop::new(
-        &[From("key&mistake=no-expiry"), Said("B does not get"), Do("crash A")],
-        Law(ENDS),
-        "The lock has no TTL, and its holder crashes. Watch the seat stay locked for ever.",
-    ),
-    Stop::new(
-        &[From("stadium&scope=block"), Rest],
-        Figure("per_hour"),
-        "Each block has a lock, instead of the whole stadium. Watch the sales: they double from 12 to 24 seats an \
-         hour.",
-    ),
-    Stop::new(
-        &[From("seats=1&punctual=on"), Tab("check")],
-        Stage,
-        "Here Check trusts timing. With 0 pauses it proves the plain lock safe. With 1 pause it finds a double \
-         sale.",
     ),
 ];
 
@@ -197,16 +118,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Reads record their token",
-        "Redlock: a clock jumps",
-        "Redlock: an early pause",
-        "Redlock: a late pause",
-        "Releasing another’s lock",
-        "A lock without a TTL",
-        "Smaller locks",
-        "A proof that trusts timing",
-    ],
     scenario: Scenario::new(
         "pause buyers seats payment pausing gap partitioned punctual wants=same-seat \
      wants=different-seats",
@@ -219,8 +130,7 @@ pub(super) const PRACTICE: Practice = Practice {
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "distributed lock, lease, TTL, fencing token, conditional write",
-    ending: "The lock expired during a pause, and two buyers believed that they held it. Only a check in the database sold the seat once.",
-    tries: TRIES,
+    ending: "The lock expired during a pause, and two buyers believed that they held it. Both paid for the same seat, and both got a ticket.",
     challenges: CHALLENGES,
     safeguards: &[
         shield(
@@ -252,6 +162,7 @@ pub(super) const GUIDE: Guide = Guide {
         "buy",
         "paused",
         "tokens",
+        "blind-delete",
         "row",
         "cron",
         "jump",

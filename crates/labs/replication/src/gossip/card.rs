@@ -39,6 +39,8 @@ lab_kit::presets! { FailureDetector::PARAMS;
         "One unanswered ping starts a suspicion. Three seconds later it becomes a verdict.";
     "any-time", "SWIM: a crash at any time", "detector=swim&servers=100&fault=crash-any-time&stops=log-n&persistence=4&seed=1",
         "The crash comes in a random round, so the next pings come later. On average it is noticed after two periods.";
+    "no-incarnations", "No incarnation numbers", "detector=swim&servers=100&timeout=5000&fault=pauses&fault-after=0&stops=log-n&persistence=4&incarnations=off&seed=1",
+        "Server s1 pauses and is suspected. It runs again, but cannot refute the rumour, so all declare it dead.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -121,7 +123,6 @@ impl Lab for FailureDetector {
             question: "How do a thousand servers learn that one is dead, when silence may be slowness?",
             chapter: crate::TITLE,
             check: Some("Can a live server be declared dead, or a crash stay unknown?"),
-            picture: "Suspicion spreads by gossip, until the server refutes it.",
             ..Card::NONE
         },
         params: FailureDetector::PARAMS,

@@ -38,6 +38,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "SWIM: ask others before you accuse",
     judge: Judge::Proof(Proof {
         question: "Can a bad link get a live server declared dead?",
         harm: ACCURATE,

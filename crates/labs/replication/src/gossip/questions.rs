@@ -1,11 +1,11 @@
-//! The questions of *Check* and *Many runs*.
+//! The questions of *Check*.
 
 use kernel::Span;
 use kernel::sweep::Length;
 use lab_kit::question::Measure::{Broken, Metric};
 use lab_kit::question::{CheckQuestion, Curve, Fix, ManyQuestion, Quantity, Questions};
 
-pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY).with_proof("link");
+pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
 const ACCURATE: &str = "No live server is declared dead";
 

@@ -1,10 +1,10 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::model::{ACCURATE, CLEARED, KNOWN, SPREAD};
 use super::{FailureDetector, lesson};
-use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Said, Skip, Touch};
 use lab_kit::guide::Goal::{AtMost, Break, Keep, See};
-use lab_kit::guide::Look::{Figure, Law, Named, Stage};
+use lab_kit::guide::Look::{Law, Named, Stage};
 use lab_kit::guide::{
     Challenge, Gesture, Guess, Guide, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -71,49 +71,6 @@ const STORY: &[Stop] = &[
         &[Judged(CLEARED), Skip, Do("crash"), Clock(1.0), Judged(KNOWN)],
         Stage,
         "Now s1 really crashes, and cannot answer. After five seconds of suspicion it is declared dead. That wait is the price of surviving pauses.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("majority"), Said("s2 suspects"), Said("heartbeat"), Said("heartbeat")],
-        Named("s2"),
-        "One link is partitioned, and a majority must agree. Watch s2: it suspects s1, but cannot declare it dead.",
-    ),
-    Stop::new(
-        &[From("helpers"), Said("s2 has no ack"), Skip, Said("s2 has its ack")],
-        Stage,
-        "The same link is partitioned in SWIM. Follow the ping through a helper, and the ack back to s2.",
-    ),
-    Stop::new(
-        &[From("slow&incarnations=off"), Said("runs again"), Skip, Said(" 99 dead")],
-        Law(ACCURATE),
-        "These servers have no incarnation numbers. Watch s1 run again, while all still declare it dead.",
-    ),
-    Stop::new(
-        &[From("phi&jitter=0&fault=crash&fault-after=17"), Rest],
-        Named("s2"),
-        "Phi accrual has a steady network here. Watch the timeout shrink from 2.5 s to 1.6 s before s1 crashes.",
-    ),
-    Stop::new(
-        &[From("dies-out"), Rest],
-        Figure("unaware"),
-        "This gossip stops early. See how many servers it misses: Demers and others found 18 % in 1987.",
-    ),
-    Stop::new(
-        &[From("swim"), Tab("many=runs:300,show:notice")],
-        Stage,
-        "Measure how soon SWIM notices a crash at the start of a period. Even with a thousand servers, the mean is 1.58 periods.",
-    ),
-    Stop::new(
-        &[From("helpers"), Tab("many=runs:100,show:gap")],
-        Stage,
-        "Measure round robin over n = 3 other servers. No server leaves s1 unpinged for more than 2n − 1 = 5 periods.",
-    ),
-    Stop::new(
-        &[From("rumour"), Tab("many=runs:100,show:rounds")],
-        Stage,
-        "Measure how long gossip takes. It reaches a thousand servers in about 18 rounds.",
     ),
 ];
 
@@ -193,16 +150,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "A majority must agree",
-        "An indirect probe",
-        "No incarnation numbers",
-        "A timeout that adapts",
-        "Gossip dies out",
-        "How soon SWIM notices",
-        "Round robin bounds the wait",
-        "How long gossip takes",
-    ],
     scenario: Scenario::new("servers fault loss jitter fault-after", &[Work::Seen(KNOWN)]),
     ..Practice::NONE
 };
@@ -211,7 +158,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "failure detector, heartbeat, gossip, SWIM, incarnation number",
     ending: "A few pings noticed the silence, and gossip told a thousand servers. Suspicion saved the slow server, and delayed the verdict on the dead one.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[Safeguard {
         under: "detector=phi&tail=exponential&phi=8&period=1000",

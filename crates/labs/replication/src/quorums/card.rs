@@ -91,7 +91,6 @@ impl Lab for ReplicatedStore {
             check: Some(
                 "In any order of messages, is every read fresh and every acknowledged write kept?",
             ),
-            picture: "Three replicas of a cart. The write quorum and the read quorum overlap.",
             ..Card::NONE
         },
         params: ReplicatedStore::PARAMS,

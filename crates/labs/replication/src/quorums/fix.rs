@@ -45,6 +45,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "Quorums that overlap",
     judge: Judge::Proof(Proof {
         question: "Can a read miss an acknowledged write?",
         harm: FRESH,

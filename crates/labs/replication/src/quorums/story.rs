@@ -1,9 +1,9 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{FRESH, KEPT, MONOTONIC, READABLE, SIBLINGS, WRITABLE};
-use lab_kit::guide::Go::{Do, From, Hold, Judged, Lose, Main, Rest, Said, Skip, Tab, Touch};
-use lab_kit::guide::Look::{Law, Named, Stage, Topic};
+use lab_kit::guide::Go::{Ask, Do, From, Hold, Judged, Lose, Main, Rest, Said, Skip, Touch};
+use lab_kit::guide::Look::{Law, Named, Topic};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -36,7 +36,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Do("read 3"), Hold("s3 to s1", 100), Said("read returned")],
         Topic("quorums"),
-        "A read waits for R = 2 replicas and takes the newest reply. Because R + W > N, the two quorums must overlap. Here s2 is in both, so the read finds T.",
+        "A read has a quorum too: it waits for R replicas. Here s3 replies with the old cart, and s2 with the new one. The read returns the newer cart, with T.",
     ),
     Stop::new(
         &[
@@ -50,10 +50,13 @@ const STORY: &[Stop] = &[
             Do("read 3"),
         ],
         Topic("quorums"),
-        "With R = 1, the quorums need not overlap. The read takes the reply of s3 alone and returns the old cart: a stale read.",
+        "The same write again. This time the read is faster: it takes the first reply, that of s3. It returns the old cart: a stale read.",
     ),
     Stop::new(
         &[
+            Ask(
+                "A read missed an acknowledged write, and s3 is out of date. Any change must still work with one replica down.",
+            ),
             From("quorums&rounds=0"),
             Do("write 1"),
             Rest,
@@ -64,7 +67,7 @@ const STORY: &[Stop] = &[
             Do("read 3"),
         ],
         Topic("quorums"),
-        "A partition separates s3 from the others. The CAP theorem leaves two choices. The store can stay consistent: s3 reaches no quorum, so it refuses to answer.",
+        "If R + W > N, quorums always overlap. But a partition leaves s3 without a quorum. The CAP theorem gives two choices. The store can stay consistent: s3 refuses to answer.",
     ),
     Stop::new(
         &[
@@ -100,55 +103,6 @@ const BOTH_SIDES: Stop = Stop::new(
     Law(FRESH),
     "Server s1 is partitioned, with R = W = 1. Both sides answer. Watch a read miss the other side’s write.",
 );
-
-pub const TRIES: &[Stop] = &[
-    BOTH_SIDES,
-    Stop::new(
-        &[From("consistent"), Judged(READABLE)],
-        Named("s1"),
-        "Server s1 is partitioned, with R = W = 2. Watch s1 refuse to answer, so that no read is stale.",
-    ),
-    Stop::new(
-        &[From("last-wins"), Said("took the write CARM"), Skip, Judged(KEPT)],
-        Topic("versions"),
-        "Timestamps replace the vector clocks, so the last write wins. Watch the later cart win: item T is lost \
-         without an error.",
-    ),
-    Stop::new(
-        &[From("quorums"), Tab("check")],
-        Stage,
-        "Check the three CAP grids. No R and W keeps reads fresh while both sides answer everything.",
-    ),
-    Stop::new(
-        &[From("hints"), Said("CART was acknowledged")],
-        Named("s4"),
-        "Two replicas crash under a sloppy quorum. Watch the fallback s4 keep a copy until s2 returns.",
-    ),
-    Stop::new(
-        &[From("goes-back"), Judged(MONOTONIC)],
-        Law(MONOTONIC),
-        "R = W = 2, but there is no blocking read repair. Watch one read find item T, and the next miss it.",
-    ),
-    Stop::new(
-        &[
-            From("quorums&rounds=0"),
-            Do("crash 3"),
-            Do("write 1"),
-            Rest,
-            Do("restart 3"),
-            Do("read 3"),
-            Rest,
-        ],
-        Named("s3"),
-        "A read begins at a replica that missed a write, so the replies differ. Watch the read repair that replica \
-         before it returns.",
-    ),
-    Stop::new(
-        &[From("slow-writes"), Tab("many=runs:100,turn:write-latency:5:200:6,show:fresh")],
-        Stage,
-        "Measure fresh reads with R = W = 1 as writes get slower. Bailis et al. found 94 % and 41 % at the two ends.",
-    ),
-];
 
 const CHALLENGES: &[Challenge] = &[
     Challenge {
@@ -226,16 +180,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Writes on both sides",
-        "Consistent, but not available",
-        "The last write wins",
-        "CAP for every R and W",
-        "A sloppy quorum",
-        "A non-monotonic read",
-        "Read repair",
-        "How often a read is fresh",
-    ],
     scenario: Scenario::new(
         "coordinator rounds pause write-latency latency long-tail",
         &[Work::Count("answered")],
@@ -249,7 +193,6 @@ pub const GUIDE: Guide = Guide {
     ending: "Overlapping quorums kept reads fresh, but one side of the partition had to refuse. Small quorums kept \
              availability, but the replicas agreed only later: eventual consistency. Vector clocks revealed their \
              conflict.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[Safeguard {
         under: "coordinator=client",

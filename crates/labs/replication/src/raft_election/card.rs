@@ -92,7 +92,6 @@ impl Lab for Failover {
             check: Some(
                 "In any order of messages and timeouts, does each new leader have every acknowledged write?",
             ),
-            picture: "Three logs in rows, coloured by term. A vote replaces the crashed leader.",
             ..Card::NONE
         },
         params: Failover::PARAMS,

@@ -30,7 +30,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
         Choice::new(
-            "Acknowledge without waiting for a follower",
+            "Answer clients without waiting for a follower",
             "mistake=early-ack",
             Violates(
                 KEPT,
@@ -39,6 +39,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "One leader, and a majority",
     judge: Judge::Proof(Proof {
         question: "Can an acknowledged write be lost?",
         harm: KEPT,

@@ -1,9 +1,9 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{DEPOSED, DISCARDED, KEPT, ONE, SPLIT, SURVIVED, TWO};
-use lab_kit::guide::Go::{Do, From, Hold, Judged, Reaches, Rest, Said, Skip, Tab, Touch};
-use lab_kit::guide::Look::{Figure, Law, Stage};
+use lab_kit::guide::Go::{Ask, Do, From, Hold, Judged, Said, Skip, Touch};
+use lab_kit::guide::Look::{Law, Stage};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -27,8 +27,8 @@ const STORY: &[Stop] = &[
             Said("acknowledged write B"),
         ],
         Stage,
-        "Raft’s leader s1 sends each write to its followers: log replication. A write is committed and \
-         acknowledged (acked) once a majority has it: 2 of 3. Slow s3 lags.",
+        "Raft’s leader s1 sends each write to its followers: log replication. Writes A and B are now \
+         committed, and acknowledged (acked) to their clients. Slow s3 lags.",
     ),
     Stop::new(
         &[Said("took write C"), Touch(&GESTURE), Do("crash 1")],
@@ -49,10 +49,18 @@ const STORY: &[Stop] = &[
          B are still there, and writes go on.",
     ),
     Stop::new(
-        &[From("early-ack"), Said("s3 replicated"), Skip, Judged(KEPT)],
+        &[
+            Ask(
+                "The leader crashed in the middle of write C. Still no acknowledged write is lost.",
+            ),
+            From("early-ack"),
+            Said("s3 replicated"),
+            Skip,
+            Judged(KEPT),
+        ],
         Stage,
-        "From the start again, with a mistake: the leader acknowledges write B before it replicates B. It crashes. \
-         The new leader has never seen B.",
+        "Raft acks a write only once a majority has it. From the start again, with a mistake: the leader acks B \
+         at once, and crashes. The new leader has never seen B.",
     ),
     Stop::new(
         &[From("blind-vote"), Said("s2 discarded")],
@@ -72,42 +80,6 @@ const EARLY: Stop = Stop::new(
     Law(KEPT),
     "The leader acknowledges write B and crashes before a follower has it. The next leader lacks B.",
 );
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("two-leaders"), Said("acknowledged write D")],
-        Stage,
-        "The leader is disconnected, and two servers lead for a while. Watch the writes: only the new leader can \
-         acknowledge them.",
-    ),
-    Stop::new(
-        &[From("split-votes"), Said("crashed"), Skip, Reaches("elections", 6.0)],
-        Figure("elections"),
-        "The timeouts have no jitter. Watch the terms rise: no candidate ever gets a second vote.",
-    ),
-    Stop::new(
-        &[From("split-votes&mistake=no-vote"), Said("crashed"), Skip, Judged(ONE)],
-        Law(ONE),
-        "There is no jitter, and no vote either. Watch both followers declare themselves the leader of term 2.",
-    ),
-    Stop::new(
-        &[From("old-copies"), Rest],
-        Law(KEPT),
-        "This leader counts the replicas of an earlier term’s write. Watch write A: it reaches two of three servers, \
-         and is still replaced.",
-    ),
-    Stop::new(
-        &[From("five"), Tab("many=runs:100,turn:timeout:100:500:5,show:gap")],
-        Stage,
-        "Measure the time without a leader under longer timeouts. It stays a little above one timeout, as the \
-         formula says.",
-    ),
-    Stop::new(
-        &[From("five"), Tab("many=runs:100,turn:jitter:30:150:5,show:split")],
-        Stage,
-        "Measure split votes under more jitter. They fall from 69 % to 5 %.",
-    ),
-];
 
 const CHALLENGES: &[Challenge] = &[
     Challenge {
@@ -178,14 +150,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Two leaders at once",
-        "Split votes",
-        "Leaders without a vote",
-        "A write from an earlier term",
-        "How long a failover takes",
-        "Jitter against split votes",
-    ],
     scenario: Scenario::new("lifetime latency every elections", &[Work::Count("acknowledged")]),
     unlisted: &["lose-a-write"],
     ..Practice::NONE
@@ -197,7 +161,6 @@ pub const GUIDE: Guide = Guide {
     ending: "Raft is a consensus algorithm: its servers agree on one log. A follower took over with the votes of a \
              majority. Acknowledged writes survived only when a majority \
         stored them and voters compared logs.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[
         Safeguard {

@@ -112,7 +112,6 @@ impl Lab for RaftLog {
             check: Some(
                 "In any order of messages and elections, do the logs match, and do committed entries stay?",
             ),
-            picture: "Three logs in rows, coloured by term. The leader steps back to the last entry that matches.",
             ..Card::NONE
         },
         params: RaftLog::PARAMS,

@@ -8,7 +8,7 @@ pub(super) const FIX: FixSpec = FixSpec {
     form: Form::Rule,
     choices: &[
         Choice::new(
-            "Keep a follower’s entry where the leader sends another",
+            "Keep a stored entry without comparing it with the leader’s",
             "mistake=keep-conflict",
             Violates(
                 MATCHING,
@@ -37,6 +37,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "A crash makes the logs differ",
     judge: Judge::Proof(Proof {
         question: "Can a follower’s log differ from the leader’s unnoticed?",
         harm: MATCHING,

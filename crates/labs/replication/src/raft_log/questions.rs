@@ -1,4 +1,4 @@
-//! The questions of *Check* and *Many runs*.
+//! The questions of *Check*.
 
 use super::properties::{FINAL, KEPT, MATCHING, REPLACED};
 use lab_kit::question::Measure::Metric;
@@ -16,9 +16,8 @@ const CHECK: &[CheckQuestion] = &[
         )
         .between("With Raft’s rule", "If every append truncates")])
         .with_caveat(
-            "A server refuses to vote for a log that is older than its own. Messages may be late, but those of an \
-             old term or of a crashed server are dropped. A missing consistency check or commit rule shows only \
-             after more than one election.",
+            "No server votes for a log older than its own. Messages may be late, but those of an old term or a \
+             crashed server are dropped. A missing consistency check or commit rule shows only after two elections.",
         ),
     CheckQuestion::new("matching", "Can two logs share an entry, but differ before it?", MATCHING)
         .of("three servers, two writes, two elections and two entries per append", "batch=2")

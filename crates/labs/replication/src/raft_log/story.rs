@@ -1,8 +1,8 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{FINAL, INHERITED, KEPT, MATCHING, REJECTED, REPLACED};
-use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Touch};
+use lab_kit::guide::Go::{Ask, Do, From, Judged, Rest, Said, Skip, Touch};
 use lab_kit::guide::Look::{Law, Stage};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
@@ -42,7 +42,15 @@ const STORY: &[Stop] = &[
          entry, a no-op, and with it all before. Then z = 4 follows.",
     ),
     Stop::new(
-        &[Do("crash 2"), Do("restart 1"), Do("elect 3 by 1"), Said("its entry 2 is of term 1")],
+        &[
+            Ask(
+                "Server s1 crashed with y = 1, which no other server has. If s1 restarts now, all logs still become equal.",
+            ),
+            Do("crash 2"),
+            Do("restart 1"),
+            Do("elect 3 by 1"),
+            Said("its entry 2 is of term 1"),
+        ],
         Stage,
         "Now s2 crashes, s1 returns, and s3 leads. Each append names the entry before it. Server s1 has no such \
          entry, so it rejects. The leader lowers its next index.",
@@ -66,38 +74,6 @@ const NO_CHECK: Stop = Stop::new(
     Law(FINAL),
     "Server s1 does not compare the preceding entry. It applies y = 1, where the others have a no-op.",
 );
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("figure-7"), Rest],
-        Stage,
-        "In Figure 7 of the Raft paper, six followers have missing entries, extra entries, or both. Watch each next \
-         index move left until the terms agree.",
-    ),
-    Stop::new(
-        &[From("late-duplicate"), Judged(KEPT)],
-        Law(KEPT),
-        "This follower deletes all entries after each append. Watch s2 when an old append arrives again: it deletes \
-         the committed y = 1.",
-    ),
-    Stop::new(
-        &[From("figure-8"), Judged(FINAL)],
-        Law(FINAL),
-        "In Figure 8 of the Raft paper, a leader counts the copies of an earlier term’s entry. Watch y = 2: it is \
-         committed on three of five servers, and still replaced.",
-    ),
-    Stop::new(
-        &[From("figure-8&mistake=none"), Said("did not commit")],
-        Stage,
-        "The same run with Raft’s rule. Three of five servers have y = 2, but the leader waits for a majority of \
-         its own no-op.",
-    ),
-    Stop::new(
-        &[From("slow-follower"), Said("s3 stored * and ")],
-        Stage,
-        "Server s3 is slow. Watch its match index fall behind, while the leader commits with s2.",
-    ),
-];
 
 const CHALLENGES: &[Challenge] = &[
     Challenge {
@@ -166,13 +142,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Repair six different logs",
-        "A late duplicate",
-        "A majority is not always enough",
-        "Raft’s commit rule",
-        "A slow follower",
-    ],
     scenario: Scenario::new("slow every crash-after timers logs", &[Work::Count("acknowledged")]),
     ..Practice::NONE
 };
@@ -182,7 +151,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "log matching, commit index, next index, no-op, replicated state machine",
     ending: "Each append names the preceding entry, so a follower notices where its log differs. The leader steps \
              back to the last shared entry, and overwrites the rest. Only uncommitted entries are lost.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[
         Safeguard {

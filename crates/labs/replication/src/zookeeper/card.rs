@@ -68,7 +68,6 @@ impl Lab for Coordination {
             check: Some(
                 "After any crash, pause or lost response, do all brokers end up following one controller?",
             ),
-            picture: "Numbered znodes stand in a line, each kept by its broker’s session. The first leads.",
             ..Card::NONE
         },
         params: Coordination::PARAMS,

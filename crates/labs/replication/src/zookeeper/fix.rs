@@ -32,6 +32,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "Electing a leader: take a number",
     judge: Judge::Proof(Proof {
         question: "Can the brokers be left without a controller?",
         harm: LED,

@@ -1,9 +1,9 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
-use super::properties::{FENCED, LED, LISTED, NEXT, NO_HERD, REJECTED, TWO};
-use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab, Touch};
-use lab_kit::guide::Look::{Figure, Law, Named, Stage, Topic};
+use super::properties::{FENCED, LED, NEXT, NO_HERD, REJECTED, TWO};
+use lab_kit::guide::Go::{Ask, Do, From, Judged, Rest, Said, Skip, Touch};
+use lab_kit::guide::Look::{Law, Named, Topic};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -35,7 +35,12 @@ const STORY: &[Stop] = &[
         "Each broker keeps a session open with heartbeats. Broker 1 pauses, and its heartbeats stop. Its session starts to run out.",
     ),
     Stop::new(
-        &[Said("broker 3 follows*epoch 2")],
+        &[
+            Ask(
+                "The controller is silent, as after a crash. Still the other brokers will get a new controller.",
+            ),
+            Said("broker 3 follows*epoch 2"),
+        ],
         Topic("sessions"),
         "The session expires. ZooKeeper deletes #1, because an ephemeral znode ends with its session. Broker 2 \
          watched #1, is now first, and takes over.",
@@ -60,42 +65,6 @@ const STORY: &[Stop] = &[
         &[Rest],
         Topic("epochs"),
         "Broker 1 learns that its session expired. It takes a new number and waits at the end of the line.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("herd"), Said("broker 6 is not"), Skip, Reaches("wakeups", 5.0)],
-        Figure("wakeups"),
-        "Six brokers watch the first znode, and the controller crashes. Count the wake-ups: all five others wake \
-         at once, but only one can lead.",
-    ),
-    Stop::new(
-        &[From("members&ephemeral=off"), Judged(LISTED)],
-        Named("/brokers"),
-        "The znodes are persistent, and broker 2 crashes. Watch the tree: it still lists that broker as a member.",
-    ),
-    Stop::new(
-        &[From("lost&named=on"), Said("controller of epoch 1")],
-        Named("/election"),
-        "The response to a create is lost, but the znode has the broker's name. Watch the broker find its znode \
-         and lead.",
-    ),
-    Stop::new(
-        &[From("leaders"), Said("crashes"), Skip, Rest],
-        Named("Broker 3"),
-        "A broker crashes that is not the controller. Watch only its log partition move. The epoch stays.",
-    ),
-    Stop::new(
-        &[From("forgetful"), Said("restarts"), Skip, Judged(FENCED)],
-        Named("Broker 2"),
-        "The epoch is not on disk, and broker 2 restarts during the old controller's pause. Watch it forget epoch \
-         2 and obey epoch 1.",
-    ),
-    Stop::new(
-        &[From("line"), Tab("real")],
-        Stage,
-        "Form a real line of browser tabs. Close the leader, and the next tab leads.",
     ),
 ];
 
@@ -180,14 +149,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "The herd effect",
-        "Persistent znodes",
-        "A lost response",
-        "Another broker crashes",
-        "A forgotten epoch",
-        "A line of browser tabs",
-    ],
     scenario: Scenario::new("brokers partitions pause crash-after back-after", &[Work::Seen(NEXT)]),
     ..Practice::NONE
 };
@@ -196,7 +157,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "znode, ephemeral znode, session, a watch, epoch",
     ending: "The tree said who is a member and who is next. It could not stop a replaced controller from acting: the epoch did that.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[
         shield(

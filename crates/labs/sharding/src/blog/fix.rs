@@ -44,6 +44,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
     ],
+    lesson_at: "The next page: offset or cursor?",
     judge: Judge::Proof(Proof {
         question: "Can a reader see a post twice?",
         harm: NO_REPEAT,

@@ -21,7 +21,7 @@ lab_kit::presets! { super::params::PARAMS;
     "write-and-page", "Write a post, pages by offset",
         "users=3&follows=1&first-posts=2&rows=2&paging=offset&writes=0&reads=0&jitter=0&seed=1",
         "The author’s name decides the shard, and that shard makes the post’s id. A timeline merges the posts of \
-         several shards by id. Its next page skips as many rows as were read: an offset.";
+         several shards by id.";
 
     ["Pages"]
     "busy-offset", "Offset pagination",

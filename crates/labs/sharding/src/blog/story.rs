@@ -1,10 +1,10 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{
     COMPLETE, IDS_ARE_UNIQUE, IDS_INCREASE, IN_TIME, NEWEST_FIRST, NO_REPEAT, NO_SKIP, PARTIAL,
 };
-use lab_kit::guide::Go::{Clock, Do, From, Judged, Main, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Clock, Do, From, Judged, Main, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -86,6 +86,9 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[
+            Ask(
+                "A new post pushed all rows down, so page 2 repeated a post that Ada had already read.",
+            ),
             From("cursor&cues=&jitter=0"),
             Do("home 0"),
             Said("gets page 1"),
@@ -113,43 +116,6 @@ const STORY: &[Stop] = &[
         "Shard 3 joins, and users move to it: this is resharding. Bob’s posts are copied first, and only then are \
          readers sent there. \
          The posts keep their ids.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("offset-skips"), Judged(NO_SKIP)],
-        Look::Law(NO_SKIP),
-        "A post is deleted between two pages that are fetched by offset. Watch all rows move up: Ada never sees \
-         one of Bob’s posts.",
-    ),
-    Stop::new(
-        &[From("shard-down"), Said("crashes"), Skip, Said("the page says so")],
-        Look::Named("Shard 3"),
-        "A shard crashes while users read. Watch a page wait for the shard, come without its posts, and say so.",
-    ),
-    Stop::new(
-        &[
-            From("by-hand&cues=&jitter=0&patience=1500"),
-            Do("add"),
-            Do("crash 1"),
-            Do("restart 1"),
-            Said("has moved"),
-        ],
-        Look::Named("Shard 3"),
-        "The shard that has to hand Bob over crashes and restarts. Watch the move still end with all his posts on \
-         the new shard.",
-    ),
-    Stop::new(
-        &[From("stride"), Judged(IDS_ARE_UNIQUE)],
-        Look::Law(IDS_ARE_UNIQUE),
-        "Two shards count in steps of two, and a third joins. Watch the new shard make an id that is taken.",
-    ),
-    Stop::new(
-        &[From("collision&cues=&first-posts=1"), Tab("check")],
-        Look::Stage,
-        "Here each shard counts by itself. The model checker finds the shortest counterexample: a page that lacks \
-         a post.",
     ),
 ];
 
@@ -244,13 +210,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "An offset skips a post",
-        "A shard is down",
-        "A crash during a move",
-        "A stride meets a new shard",
-        "Each shard counts alone",
-    ],
     scenario: Scenario::new(
         "shards skew users follows first-posts kept rows pages writes deletes reads joins-after \
      delay jitter tick preload virtual-nodes",
@@ -263,7 +222,6 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "shard key, scatter-gather, offset pagination, cursor pagination, resharding",
     ending: "No server numbered all posts. Ids that begin with the time were enough to merge a timeline, to page through it, and to move a user.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &[

@@ -83,10 +83,8 @@ impl Lab for HashRing {
                 "Can a key move without need, or a lookup go unanswered, whichever shards join, leave \
              or crash?",
             ),
-            picture: "A dozen keys are shown by name, each in the colour of its shard. The \
-                                   shares count all keys.",
             roles: &[
-                Role::Hero("Drag s4 around the ring. Which keys move?"),
+                Role::Hero("Drag s4 around the ring. Which keys move?", 4),
                 Role::Shortcut("Try 1,000 shards", "?shards=1000&lookups=0&seed=7"),
                 Role::Tagline("Histograms of the load, and the keys that move"),
             ],

@@ -122,7 +122,7 @@ fn read_keys(name: &str, text: &Text, choice: &Choice, members: Option<Members>)
         let said = "keys byte for byte, as the link has them".to_owned();
         (key_file::read(text.as_str().as_bytes(), &format), said, None)
     } else if let Some(keys) = key_file::of_log(&table) {
-        let hint = ". For its hit ratios, open the CDN lab, tab “For real”";
+        let hint = ". For its hit ratios, open the CDN lab, and choose “For real” in Play";
         (keys, [key_file::LOG_SAID, hint].concat(), None)
     } else if let Err(error) = table.check() {
         return Outcome {

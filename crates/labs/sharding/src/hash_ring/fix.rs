@@ -46,6 +46,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "Replicas: surviving a crash",
     judge: Judge::Proof(Proof {
         question: "Can a crash make a lookup fail?",
         harm: ANSWERED,

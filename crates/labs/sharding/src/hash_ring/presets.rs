@@ -39,6 +39,10 @@ lab_kit::presets! { super::card::PARAMS;
          join the 950, then 50 join the 1,000. An earlier experiment of this size moved 4.95 % of \
          the keys when 50 left, and 4.55 % when 50 joined.",
         &[(8, 1_200_000, "remove:50"), (22, 2_400_000, "add:50"), (30, 3_600_000, "add:50")];
+    "jump-hashing", "Jump hashing refuses", "strategy=jump&lookups=0",
+        "Under jump hashing, only the last shard can leave. Remove s3, and read why jump hashing refuses.";
+    "maglev-hashing", "Maglev moves extra keys", "strategy=maglev&lookups=0",
+        "Add a shard under Maglev hashing. A few keys move without need, and the violated invariant names one.";
 
     ["Even load"]
     // Ten thousand keys a shard: chance in the keys adds only one per cent to the spread.
@@ -56,7 +60,7 @@ lab_kit::presets! { super::card::PARAMS;
         "Each shard has a thousand points. The standard deviation is about 3.2 % of the mean, as \
          D. Gryski published in 2018. The ring has to store a hundred thousand points.";
     "luck", "Random ring positions", "shards=20&virtual-nodes=1&points=seed&seed=7",
-        "Each seed gives these twenty shards other points. On Many runs, press \
+        "Each seed gives these twenty shards other points. On Check, under “How often? How slow?”, press \
          “Measure my run from Play”. “Spread of the \
          load” shows how uneven a thousand such rings are.";
 }

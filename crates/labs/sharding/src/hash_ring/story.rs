@@ -1,10 +1,10 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{
     ANSWERED, APART, FAILOVER, REPLICATED, REWEIGHTED, WHEN_JOINING, WHEN_LEAVING, WHEN_REWEIGHTED,
 };
-use lab_kit::guide::Go::{Do, From, InjectFault, Judged, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Do, From, InjectFault, Judged, Rest, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -65,63 +65,17 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[
-            From("shards=4&replicas=2&virtual-nodes=1&points=seed&seed=4c49&lookups=0"),
+            From("shards=4&virtual-nodes=1&points=seed&seed=4c49&lookups=0"),
             Do("lookup:amy"),
             Rest,
             Skip,
             Do("kill:4"),
             Do("lookup:amy"),
-            Judged(FAILOVER),
-        ],
-        RING,
-        "Back to one point each. Keep a second copy of each key, a replica, on the shard after \
-         its owner. When s4 crashes, s2 serves its replica of “amy”.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("lookups=0"), Do("remove-shard:3")],
-        Look::Figure("modulo_percent"),
-        "One of eight shards leaves. Watch only its own keys move. Compare their number with that of modulo \
-         hashing.",
-    ),
-    Stop::new(
-        &[From("lookups=0"), Do("weight:2:3")],
-        Look::Named("s2:"),
-        "Shard s2 gets three times the weight, as for a larger machine. Watch keys move to s2, and to no other \
-         shard.",
-    ),
-    Stop::new(
-        &[
-            From("one-zone-dies&lookups=0&cues="),
-            Do("kill-zone:1"),
-            Do("kill-zone:2"),
-            Do("lookup:alice"),
-            Rest,
-            Do("kill-zone:3"),
-            Do("lookup:alice"),
             Judged(ANSWERED),
         ],
-        Look::Law(ANSWERED),
-        "Each of three zones has a replica, and one zone dies after another. Watch the lookup: it fails only when \
-         the last zone is dead.",
-    ),
-    Stop::new(
-        &[From("strategy=jump&lookups=0"), Do("remove-shard:3")],
-        Look::Stage,
-        "A shard in the middle is to leave under jump hashing. Read why jump hashing refuses.",
-    ),
-    Stop::new(
-        &[From("strategy=maglev&lookups=0"), Do("add:1"), Judged(WHEN_JOINING)],
-        Look::Law(WHEN_JOINING),
-        "A shard joins under Maglev hashing. A few keys move without need. Read the violated invariant: it names one.",
-    ),
-    Stop::new(
-        &[From("luck"), Tab("many=runs:100,turn:virtual-nodes:1:100:3,show:spread")],
-        Look::Stage,
-        "Measure many random rings with 1, 10 and 100 virtual nodes. Compare the spread of the \
-         load with the formula’s dashed line.",
+        RING,
+        "Back to one point each. Now s4, the owner of “amy”, crashes. The lookup of “amy” fails, and so \
+         does that of every other key on the arc of s4.",
     ),
 ];
 
@@ -237,14 +191,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "A shard leaves",
-        "A larger machine",
-        "Replicas in three zones",
-        "Jump hashing refuses",
-        "Maglev moves extra keys",
-        "Virtual nodes even the load",
-    ],
     scenario: Scenario::new("shards keys weights lookups points", &[Work::Count("answered")]),
     ..Practice::NONE
 };
@@ -252,10 +198,16 @@ pub(super) const PRACTICE: Practice = Practice {
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "consistent hashing, hash ring, rebalancing, virtual nodes, replica",
-    ending: "A fourth shard moved three quarters of the keys under modulo hashing, and about one quarter on the ring. So a cluster can grow without copying nearly all its data.",
-    tries: TRIES,
+    ending: "A fourth shard moved three quarters of the keys under modulo hashing, and about one quarter on the ring. So a cluster can grow cheaply. But when a shard crashes, its keys cannot be read.",
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
-    paced: &["by-hand", "thousand", "before-and-after", "a-fourth-on-the-ring"],
+    paced: &[
+        "by-hand",
+        "thousand",
+        "before-and-after",
+        "a-fourth-on-the-ring",
+        "jump-hashing",
+        "maglev-hashing",
+    ],
     ..lesson::GUIDE
 };

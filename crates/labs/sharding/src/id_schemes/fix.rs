@@ -45,6 +45,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "Ids that a writer makes alone",
     judge: Judge::Measurement(Measurement {
         question: "How many rows get no id during an outage?",
         scene: "request-every=1000&skew=150&repair=15000&cues=1oScrash%20centre",

@@ -1,8 +1,8 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{COUNTER, DATED, LEASES, RANDOM, SNOWFLAKE, STRIDE};
-use lab_kit::guide::Go::{Clock, Do, From, Judged, Main, Reaches, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Clock, Do, From, Judged, Main, Rest, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -43,14 +43,20 @@ const STORY: &[Stop] = &[
             Do("request 2"),
         ],
         Look::Topic("made"),
-        "Five new rows each need an id, their primary key. A UUIDv4 is random. A UUIDv7 and a Snowflake id begin \
-         with the time. A server, the writer, makes them alone.",
+        "Five new rows each need an id, their primary key. A server, the writer, gives each row three kinds \
+         of id to compare: a UUIDv4, a UUIDv7 and a Snowflake id.",
     ),
     Stop::new(
-        &[Rest, Skip],
+        &[
+            Ask(
+                "The rows could also take their ids from a central counter. But when its server crashes, no row gets an id.",
+            ),
+            Rest,
+            Skip,
+        ],
         Look::Topic("sorted"),
-        "A database index sorts rows by id. Random ids end up shuffled. Ids that begin with the \
-         time keep the order of the requests.",
+        "The writer makes all three alone. An index sorts rows by id, which shuffles the random UUIDv4s. UUIDv7s \
+         and Snowflake ids begin with the time, and keep their order.",
     ),
     Stop::new(
         &[Do("set-back 2"), Skip, Do("request 2"), Main, Said("Snowflake*after")],
@@ -101,38 +107,6 @@ const STORY: &[Stop] = &[
         Look::Named("Central counter"),
         "The counter is a single point of failure: its server crashes, and request 3 gets no id. Writer 1 still \
          has leased numbers. The other four schemes do not need that server.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("request-every=0&repair=0&range=50"), Do("request 1"), Rest, Do("crash writer 1")],
-        Look::Named("Leased ranges"),
-        "A writer crashes that has just leased 50 numbers. Watch its range: no row will ever get the other 49.",
-    ),
-    Stop::new(
-        &[From("overload"), Reaches("counter", 150.0), Skip, Said("Central counter*no id")],
-        Look::Named("Central counter"),
-        "The counter gets 20 requests a second, and can serve 16. Watch the latency grow until requests fail.",
-    ),
-    Stop::new(
-        &[From("eight-random-bits"), Said("request 33 came"), Skip, Judged(RANDOM)],
-        Look::Law(RANDOM),
-        "This UUID has eight random bits, enough for 256 ids. Watch the 36th request already get a duplicate.",
-    ),
-    Stop::new(
-        &[From("forgetful-worker"), Judged(SNOWFLAKE)],
-        Look::Law(SNOWFLAKE),
-        "A writer crashes, and its clock is set back. It has forgotten its last Snowflake id. Watch it make that \
-         id again.",
-    ),
-    Stop::new(
-        &[
-            From("fair-weather"),
-            Tab("many=runs:100,turn:request-every:200:1000:5,show:counter_wait"),
-        ],
-        Look::Stage,
-        "Measure the latency of an id under more and less load. Look at which scheme suffers first.",
     ),
 ];
 
@@ -227,13 +201,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "A crash wastes a range",
-        "An overloaded counter",
-        "Too few random bits",
-        "A writer forgets its last id",
-        "Which scheme suffers first",
-    ],
     scenario: Scenario::new(
         "writers request-every network service skew set-back repair",
         &[
@@ -251,7 +218,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "primary key, UUIDv4, UUIDv7, auto-increment, collision",
     ending: "Every scheme paid something. The counter needs a round trip, ranges lose the exact \
              order, and strides resist growth. UUIDs are long, and ids by time trust clocks.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &[

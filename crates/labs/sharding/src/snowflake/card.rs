@@ -21,7 +21,6 @@ impl Lab for Snowflake {
                 Role::Shortcut("Make an id", "?tab=play"),
                 Role::Tagline("Unique ids without a central counter"),
             ],
-            ..Card::NONE
         },
         params: params::PARAMS,
         presets: presets::PRESETS,

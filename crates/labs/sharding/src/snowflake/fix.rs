@@ -18,7 +18,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
         Choice::new(
-            "Save the last id to disk, and load it at startup",
+            "Write each id to disk, and resume from it after a crash",
             "restart=remembers",
             Violates(
                 UNIQUE,
@@ -28,16 +28,16 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(1),
         Choice::new(
-            "Wait for the clock, and save the last id to disk",
+            "Delay requests until the clock reaches a timestamp on disk",
             "policy=wait&restart=remembers",
             Costs(
-                "The worker knows its last id even after a crash, and makes only greater ones. The cost: a write to \
+                "The worker saves its last id, so it makes only greater ones, even after a crash. The cost: a write to \
                  disk before each answer, and requests wait as long as the clock is behind.",
             ),
         )
         .in_code(2),
         Choice::new(
-            "Wait for the clock, and skip one tick at startup",
+            "Sleep while the clock is behind, and for one tick at startup",
             "policy=wait&restart=waits-a-tick",
             Violates(
                 UNIQUE,
@@ -47,6 +47,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
     ],
+    lesson_at: "You keep the last timestamp only in memory",
     judge: Judge::Proof(Proof {
         question: "Can an id be made twice?",
         harm: UNIQUE,

@@ -1,8 +1,8 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::UNIQUE;
-use lab_kit::guide::Go::{Clock, Do, From, InjectFault, Judged, Main, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Clock, Do, From, InjectFault, Judged, Main, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -46,7 +46,16 @@ const STORY: &[Stop] = &[
          the smaller id 80: the ids are out of order.",
     ),
     Stop::new(
-        &[Clock(SLOW_MOTION), Touch(&GESTURE), Said("stepped by NTP"), Main, Said("refused")],
+        &[
+            Ask(
+                "Suppose B resets its sequence when its clock goes back, and may also crash. B could then make the id 132 again.",
+            ),
+            Clock(SLOW_MOTION),
+            Touch(&GESTURE),
+            Said("stepped by NTP"),
+            Main,
+            Said("refused"),
+        ],
         Look::Topic("last-id"),
         "NTP, which synchronises clocks, removes the skew: B’s clock goes back. B could now repeat an id. But it \
          remembers its last id, 132, and refuses the next request.",
@@ -55,55 +64,13 @@ const STORY: &[Stop] = &[
         &[Clock(SLOW_MOTION), Said("worker B made")],
         Look::Topic("last-id"),
         "The clock passes the tick of the last id, and B makes ids again. Two requests failed, but \
-         no id was made twice.",
+         no id was made twice. To outlast a crash, B must keep its last id on disk.",
     ),
     Stop::new(
         &[From("workers=2&seed=3"), Do("number:1:0"), Do("ask:0"), Do("ask:1")],
         Look::Topic("numbers"),
         "Workers must agree on one thing: their worker ids. By mistake, B gets the worker id of A. In the \
          same tick, both make the id 64: a duplicate.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[
-            From("wait"),
-            Said("made 292"),
-            Skip,
-            Said("waits at worker B"),
-            Said("waits at worker B"),
-            Said("waits at worker B"),
-        ],
-        Look::Stage,
-        "Requests wait while the clock is behind, so none fails. Watch worker B stall for a second.",
-    ),
-    Stop::new(
-        &[From("reset"), Judged(UNIQUE)],
-        Look::Law(UNIQUE),
-        "This worker resets its sequence when its clock goes back. Watch the clock reach the old tick again: an id \
-         is repeated.",
-    ),
-    Stop::new(
-        &[From("waited-a-tick"), Judged(UNIQUE)],
-        Look::Law(UNIQUE),
-        "A worker waits one tick after a crash, and its clock is set back meanwhile. Watch it repeat an id all the \
-         same.",
-    ),
-    Stop::new(
-        &[From("runs-out"), Said("tick 30"), Skip, Said("has run out")],
-        Look::Stage,
-        "The timestamp has only five bits. Watch the workers: after seven seconds none can make another id.",
-    ),
-    Stop::new(
-        &[From("field"), Tab("check")],
-        Look::Stage,
-        "The model checker tries every movement of two workers’ clocks. No id is made twice.",
-    ),
-    Stop::new(
-        &[From("k-sorted"), Tab("many=runs:100,turn:skew:0:300:4,show:k")],
-        Look::Stage,
-        "Measure how far ids are out of order. The distance grows with the clock skew.",
     ),
 ];
 
@@ -208,14 +175,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Waiting for the clock",
-        "Resetting the sequence",
-        "One tick is not enough",
-        "The timestamp runs out",
-        "Model-check two clocks",
-        "How far ids are out of order",
-    ],
     scenario: Scenario::new("load skew drift moves clock-bound", &[Work::Count("made")]),
     ..Practice::NONE
 };
@@ -225,7 +184,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "timestamp, worker id, sequence number, clock skew, NTP",
     ending: "The workers made unique ids without a single message, roughly sorted by time. \
              That holds while their worker ids differ and each remembers its last id.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &["by-hand", "stepped-back", "two-clocks", "reset", "forgotten", "waited-a-tick"],

@@ -157,7 +157,6 @@ impl Lab for BloomFilter {
             question: "How can a few bits know that a user name is free?",
             chapter: crate::TITLE,
             check: Some("Can a taken name be called free, while names sign up and leave?"),
-            picture: "A name points to three bits in a row, and other names have set them.",
             ..Card::NONE
         },
         params: Settings::PARAMS,

@@ -42,6 +42,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "How large must the filter be?",
     judge: Judge::Measurement(Measurement {
         question: "How many free names still cost a database lookup?",
         scene: "names=1000&visitors=on",

@@ -1,9 +1,9 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{FALSE_POSITIVE, NEVER_FREE, NEVER_TAKEN};
 use super::rates::{EXPECTED, FREE, MEMORY, REPLIES};
-use lab_kit::guide::Go::{self, Do, From, InjectFault, Judged, Main, Reaches, Said, Skip, Touch};
+use lab_kit::guide::Go::{self, Ask, From, InjectFault, Judged, Main, Reaches, Said, Skip, Touch};
 use lab_kit::guide::Goal::{AtMost, Break, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{
@@ -67,59 +67,20 @@ const STORY: &[Stop] = &[
          found. It takes four times the memory.",
     ),
     Stop::new(
-        &[From("million"), Reaches(FREE, 49_900.0), Skip, Reaches(FREE, 50_000.0), Said("has a 0")],
+        &[
+            Ask(
+                "Each false positive, such as mia, costs a needless database lookup. The server needs \
+                 far fewer of them.",
+            ),
+            From("million"),
+            Reaches(FREE, 49_900.0),
+            Skip,
+            Reaches(FREE, 50_000.0),
+            Said("has a 0"),
+        ],
         Topic("size"),
         "A million names, with 10 bits per name and 7 hashes, take 1.25 MB. The false positive rate is 0.8 %: only \
          that share of the free names reaches the database.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("filled=on&seed=fbb2e1"), Do("sign-up grace")],
-        Stage,
-        "Here grace has signed up. Type your own name above the picture, and watch its bits change with each \
-         letter. Press Sign up, and they become 1.",
-    ),
-    Stop::new(
-        &[From("filled=on&seed=fbb2e1"), Do("remove ann"), Do("ask ann")],
-        Stage,
-        "Here ann was removed. A plain filter must keep the bits, so ann is now a false positive. Type bob, \
-         press Remove and then Ask, and see the same.",
-    ),
-    Stop::new(
-        &[From("too-full"), Reaches(FREE, 199.0), Skip, Said("finds * free")],
-        Stage,
-        "Here 16 names share the same 32 bits. Watch how few bits are still 0. About half of the free names are \
-         false positives.",
-    ),
-    Stop::new(
-        &[From("too-many-hashes"), Reaches(FREE, 199.0), Skip, Said("finds * free")],
-        Stage,
-        "Here a name has 12 hashes instead of 3. Watch the bits: nearly all are 1. So false positives rise, though \
-         each name tests more bits.",
-    ),
-    Stop::new(
-        &[From("blocked"), Reaches(FREE, 49_900.0), Skip, Said("is taken")],
-        Stage,
-        "Watch the 6 bits of a name: in this blocked filter, all lie in one cache line. Set Kind to plain, and \
-         they are spread over 6 lines.",
-    ),
-    Stop::new(
-        &[From("wrap"), Judged(NEVER_FREE)],
-        Stage,
-        "Four names share a counter of 2 bits. Watch it wrap from 3 to 0: all four are called free.",
-    ),
-    Stop::new(
-        &[From("race"), Judged(NEVER_FREE)],
-        Stage,
-        "Two writers copy the empty word. Watch the writer of bob write its copy back last, and erase the bits of \
-         ann.",
-    ),
-    Stop::new(
-        &[From("trust-filter"), Judged(NEVER_TAKEN)],
-        Stage,
-        "This server no longer asks the database. Watch it refuse the free name mia.",
     ),
 ];
 
@@ -199,16 +160,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Your own name",
-        "A name is removed",
-        "A filter that is too full",
-        "Too many hashes",
-        "One cache line",
-        "A counter wraps",
-        "Two writers race",
-        "Trusting the filter",
-    ],
     scenario: Scenario::new("names writers filled visitors", &[Work::Count(REPLIES)]),
     ..Practice::NONE
 };
@@ -216,9 +167,8 @@ pub(super) const PRACTICE: Practice = Practice {
 pub const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "bit array, hash functions, false positive, false negative, false positive rate",
-    ending: "One bit that is 0 proves that a name is free. Bits that are 1 prove nothing, so the database decides. Now \
-             type a name of your own. On the tab Play, a calculator below the picture sizes a filter for you.",
-    tries: TRIES,
+    ending: "One bit that is 0 proves that a name is free. Bits that are 1 prove nothing, so the database decides. On \
+             the tab Play you can sign up a name of your own, and a calculator sizes a filter for you.",
     challenges: CHALLENGES,
     safeguards: &[Safeguard {
         under: "kind=counting&mistake=none",

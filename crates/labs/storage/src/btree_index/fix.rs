@@ -42,6 +42,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "Which primary key should you choose?",
     judge: Judge::Measurement(Measurement {
         question: "How often does an insert read from disk in a larger table?",
         scene: "rows=1000&batch=50",

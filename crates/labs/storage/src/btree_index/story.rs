@@ -1,8 +1,8 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{EDGE, FOUND, READ};
-use lab_kit::guide::Go::{Do, From, InjectFault, Reaches, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Do, From, InjectFault, Reaches, Rest, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -47,7 +47,16 @@ const STORY: &[Stop] = &[
          page split.",
     ),
     Stop::new(
-        &[From(SMALL_POOL), Said("UUIDv4: row 37,"), Skip, Said("UUIDv4*row*, 1 page read")],
+        &[
+            Ask(
+                "A table with random keys outgrows its cache, the buffer pool. Many inserts must then \
+                 read a page from the slow disk.",
+            ),
+            From(SMALL_POOL),
+            Said("UUIDv4: row 37,"),
+            Skip,
+            Said("UUIDv4*row*, 1 page read"),
+        ],
         Look::Topic("pool"),
         "The buffer pool keeps only 8 pages of each tree in memory here. The last leaf is always among them. The \
          leaf of a random key must often be read from disk first.",
@@ -70,41 +79,6 @@ const STORY: &[Stop] = &[
         Look::Stage,
         "With memory for every page, random keys read nothing from disk either. They only waste \
          space: their leaves are 72 % full.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("four-keys"), Rest, Skip, Do("look-up:any")],
-        Look::Stage,
-        "The lookups go to 100 random rows instead of recent ones. Watch every kind of key read from disk.",
-    ),
-    Stop::new(
-        &[From("four-keys"), Rest, Skip, Do("rebuild")],
-        Look::Named("root"),
-        "The trees are rebuilt. Watch the pages of UUIDv4 become full, and its tree shrink.",
-    ),
-    Stop::new(
-        &[From("always-in-the-middle"), Reaches("auto_pages", 12.0)],
-        Look::Named("auto-increment"),
-        "Every full page is split in the middle. Watch ascending keys leave half-empty pages behind.",
-    ),
-    Stop::new(
-        &[From("an-index-beside-it&batch=100"), Rest],
-        Look::Figure("auto_reads"),
-        "Each table has an index on another column, whose order is random. Watch all four read from disk.",
-    ),
-    Stop::new(
-        &[From("four-keys"), Tab("many=runs:10,turn:pool:8:512:7,show:uuid4_reads")],
-        Look::Stage,
-        "Measure the reads under pools of different sizes. The curve of UUIDv4 reaches zero where \
-         its whole tree fits.",
-    ),
-    Stop::new(
-        &[From("every-order&cues="), Tab("check")],
-        Look::Stage,
-        "The model checker tries all 40,320 orders in which eight rows can arrive. The tree finds every row in \
-         each of them.",
     ),
 ];
 
@@ -200,14 +174,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Random lookups",
-        "A rebuild",
-        "Splits in the middle",
-        "A secondary index",
-        "How much memory is enough",
-        "Every order of eight rows",
-    ],
     scenario: Scenario::new(
         "row late rows rate batch workers",
         &[Work::State("rows made", |machine| {
@@ -222,7 +188,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "B+ tree, sequential keys, page split, buffer pool, write amplification",
     ending: "Random keys became slow when their index outgrew the buffer pool. Nearly every small row then cost \
              the write of a whole page: write amplification.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &["one-tree", "small-pool", "every-order"],

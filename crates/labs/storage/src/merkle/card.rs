@@ -126,7 +126,6 @@ impl Lab for Merkle {
             question: "How do two replicas find what differs without sending everything?",
             chapter: crate::TITLE,
             check: Some("Does a repair find every key that changes, whenever it changes?"),
-            picture: "A Merkle tree halves the range until one key is left.",
             ..Card::NONE
         },
         params: Params::PARAMS,

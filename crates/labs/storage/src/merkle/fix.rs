@@ -45,6 +45,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(1),
     ],
+    lesson_at: "A replica can cache its tree",
     judge: Judge::Proof(Proof {
         question: "Can the repairs overlook a key that differs?",
         harm: FOUND,

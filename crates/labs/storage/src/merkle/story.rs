@@ -1,10 +1,10 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::model::{FOUND, REPAIRED, SOUND, THRIFTY};
-use lab_kit::guide::Go::{self, Do, From, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{self, Do, From, Rest, Said, Skip, Touch};
 use lab_kit::guide::Goal::{AtLeast, AtMost, Break, Keep};
-use lab_kit::guide::Look::{Figure, Law, Stage};
+use lab_kit::guide::Look::{Law, Stage};
 use lab_kit::guide::{
     Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -59,30 +59,6 @@ const STORY: &[Stop] = &[
         Stage,
         "Here B has missed every write, so each of its hashes differs from A’s. Nothing is ruled \
          out: B compares 31 hashes, and A must still send all 16 keys.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("anywhere"), Rest],
-        Figure("hashes"),
-        "A replica misses ten scattered writes among 32,768 keys. Watch the hashes: one write would cost 31, and \
-         ten cost about 240.",
-    ),
-    Stop::new(
-        &[From("neighbours"), Rest],
-        Figure("hashes"),
-        "A replica misses ten neighbouring writes. Watch them share a path: they cost only about 50 hashes.",
-    ),
-    Stop::new(
-        &[From("xor"), Rest],
-        Law(SOUND),
-        "These hashes leave the keys out. Look for two keys that still differ below an equal hash.",
-    ),
-    Stop::new(
-        &[From("million"), Tab("real")],
-        Stage,
-        "Compare two CSV files of your own. See which rows differ, and how few hashes found them.",
     ),
 ];
 
@@ -149,12 +125,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Scattered differences",
-        "Neighbouring differences",
-        "Hashes without keys",
-        "Your own two files",
-    ],
     scenario: Scenario::new("missed keys neighbours", &[Work::Seen(REPAIRED)]),
     ..Practice::NONE
 };
@@ -163,7 +133,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "Merkle tree, root hash, leaf, anti-entropy, replicas",
     ending: "One equal hash rules out a whole range. So 41 hashes found one key in a million, and only that key was sent.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[Safeguard {
         under: "mistake=none",

@@ -176,7 +176,6 @@ impl Lab for FullTextSearch {
             check: Some(
                 "Does a query find the right texts, in every order of writes, deletes and merges?",
             ),
-            picture: "Words move from texts into lists, and a query walks two lists.",
             ..Card::NONE
         },
         params: Settings::PARAMS,

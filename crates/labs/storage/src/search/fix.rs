@@ -21,20 +21,22 @@ pub(super) const FIX: FixSpec = FixSpec {
             "ranking=bm25",
             Violates(
                 REPEATS_WIN,
-                "The model checker tries another query, which scores only “Thai”, and a text that says that word 100 times. \
-                 Those repeats still win. BM25 keeps the lead small, and is the usual choice, but it is no spam filter.",
+                "BM25 only dampens repeats. A text that says “Thai” 100 times still wins a query that scores only that \
+                 word. Real engines want repeats to count a little, because they show what a text is about. So BM25 \
+                 is the usual choice, but no spam filter.",
             ),
         ),
         Choice::new(
             "Score a matching word by its rarity alone",
             "ranking=bm25&k1=0",
             Costs(
-                "This is BM25 with k₁ = 0. Repeats add nothing, so a stuffed text only ties with the texts that have \
-                 the same words. The cost: a text about soup also ties with one that only mentions soup. That suits \
-                 titles, but not articles.",
+                "This is BM25 with k₁ = 0: repeats and length count for nothing, so stuffing gains nothing. The cost: \
+                 an article about soup ties with one that mentions soup once. That suits titles and tags. For \
+                 longer texts, real engines keep k₁ near 1.2.",
             ),
         ),
     ],
+    lesson_at: "BM25 only dampens repeats",
     judge: Judge::Proof(Proof {
         question: "Can a text win first place by repeating a word?",
         harm: REPEATS_WIN,

@@ -1,13 +1,13 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{
     DISAGREE, DROPPED, FOUND, MATCH_HELPS, MERGE_IS_NEUTRAL, SAME_AS_READING, SATURATES,
     STAYS_DELETED, STUFFED_WINS,
 };
-use lab_kit::guide::Go::{self, Do, From, InjectFault, Judged, Main, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{self, Do, From, InjectFault, Judged, Main, Rest, Said, Skip, Touch};
 use lab_kit::guide::Goal::{AtLeast, Break, Keep, See};
-use lab_kit::guide::Look::{Law, Stage, Topic};
+use lab_kit::guide::Look::{Law, Topic};
 use lab_kit::guide::{
     Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -51,8 +51,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("stuffed"), Said("text 7 is a hit"), Skip, RANKED],
         Topic("scores"),
-        "Text 7 says soup 100 times. That count, the term frequency, would put it first. In BM25, each repeat adds \
-         less, and length counts against a text. Text 7 comes last.",
+        "Text 7 says soup 100 times. That count, the term frequency, would put it first. BM25 dampens repeats, \
+         and counts length against a text. For this query, text 7 is last.",
     ),
     Stop::new(
         &[
@@ -72,51 +72,6 @@ const STORY: &[Stop] = &[
         Topic("query"),
         "A refresh makes the buffer a segment: text 6 is found. Then a merge copies two segments into one. Only \
          now does text 3 leave the lists.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("menu"), Rest, Skip, Do("ask (fish OR noodle) NOT rice")],
-        Stage,
-        "Watch the query (fish OR noodle) NOT rice walk its lists. Then press “Type” in the picture, and write \
-         your own query or texts.",
-    ),
-    Stop::new(
-        &[From("plays"), Said("NOT removes")],
-        Stage,
-        "Text 2 has both names. Watch the list of Calpurnia remove it.",
-    ),
-    Stop::new(
-        &[From("raw-query"), Rest, Skip, Do("browse")],
-        Stage,
-        "This query keeps its capital. Look at the index: it has a list for “thai”, but none for “Thai”.",
-    ),
-    Stop::new(
-        &[From("stuffed"), Rest, Skip, Do("ask soup")],
-        Stage,
-        "The query is the word that one text repeats. Compare the scores: the stuffed text wins under BM25 too, \
-         but by little.",
-    ),
-    Stop::new(
-        &[From("common-word"), Rest],
-        Stage,
-        "The idf of “soup” is negative. Look at the ranking: the only hit without soup comes first.",
-    ),
-    Stop::new(
-        &[From("forgetful"), Judged(STAYS_DELETED)],
-        Stage,
-        "Watch a merge lose a delete mark. The query then finds that text again.",
-    ),
-    Stop::new(
-        &[From("london"), Rest],
-        Stage,
-        "This is the example of rank_bm25’s README. Look at the score: it is the same in all eight decimals.",
-    ),
-    Stop::new(
-        &[From("changing"), Tab("many=runs:20,turn:refresh:1000:10000:4,show:copies")],
-        Stage,
-        "The parameter “Refresh interval” rises here, so texts wait longer. Follow the curve: merges copy less.",
     ),
 ];
 
@@ -196,16 +151,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "AND, OR and NOT",
-        "Brutus and Caesar",
-        "A query keeps its capital",
-        "A stuffed text",
-        "A word in most texts",
-        "Deleted texts come back",
-        "A published score",
-        "Refreshing less often",
-    ],
     scenario: Scenario::new(
         "texts operator writes by-hand",
         &[Work::Count("written"), Work::Seen(FOUND)],
@@ -218,7 +163,6 @@ pub const GUIDE: Guide = Guide {
     key_terms: "inverted index, posting list, BM25, term frequency, idf",
     ending: "The index did the reading when the texts were written. A query only walked two lists, and BM25 \
              ordered the hits.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[
         Safeguard {

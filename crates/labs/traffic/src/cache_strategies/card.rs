@@ -42,7 +42,7 @@ lab_kit::presets! { Settings::PARAMS;
     "eviction", "Eviction", "workload=four-keys&keys=4",
         "A fourth key needs one of three slots. LRU, FIFO and LFU each evict another key.";
     "hit-ratio", "Hit ratio", "protection=single-flight&workload=traffic&keys=100&slots=12&fetch=200&seed=1",
-        "Twelve slots serve 100 keys. On Many runs, “Measure my run from Play” compares the hit ratio with Che’s approximation.";
+        "Twelve slots serve 100 keys. On Check, “Measure my run from Play” compares the hit ratio with Che’s approximation.";
     "ring", "Four caches on a ring",
         "protection=lease&workload=traffic&keys=24&slots=24&caches=4&rate=20&fetch=1000&seed=1",
         "Press Break it once the caches are full. Only the keys of the dead cache miss.";
@@ -174,7 +174,6 @@ impl Lab for CacheStrategies {
             check: Some(
                 "Can a few reads, writes and a crash leave the cache wrong, or lose a write?",
             ),
-            picture: "A reader and a writer leave a stale value in the cache.",
             ..Card::NONE
         },
         params: Settings::PARAMS,

@@ -48,6 +48,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
     ],
+    lesson_at: "A slow reader",
     judge: Judge::Proof(Proof {
         question: "Can the cache serve a value that an acknowledged write has replaced?",
         harm: STALE,

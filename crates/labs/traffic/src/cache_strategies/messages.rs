@@ -91,7 +91,7 @@ kernel::worded! {
         Crash { cache: u8 } = FREE.for_one(CRASHES).or_by_chance(), "Crash cache {cache}";
         Price { price: u16 } = FREE.for_one(WRITES), "Write tea = ${price}";
         Evict = FREE, "Evict tea from the cache";
-        Invalidate = FREE, "Evict the stale tea";
+        Invalidate = FREE, "Evict the cached tea";
     }
 }
 

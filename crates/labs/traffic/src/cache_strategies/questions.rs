@@ -1,11 +1,11 @@
-//! The questions of *Check* and *Many runs*.
+//! The questions of *Check*.
 
 use kernel::Span;
 use kernel::sweep::Length;
 use lab_kit::question::Measure::Metric;
 use lab_kit::question::{CheckQuestion, Curve, Fix, ManyQuestion, Quantity, Questions};
 
-pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY).with_proof("lease");
+pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
 const AGREES: &str = "At rest, the cache agrees with the database";
 

@@ -1,11 +1,9 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::params::CacheStrategies;
 use super::properties::{AGREES, COHERENT, FRESH, HIT, KEPT, ONE_FETCH, SHARED, WAITS};
-use lab_kit::guide::Go::{
-    self, Clock, Do, Fire, From, InjectFault, Reaches, Rest, Said, Skip, Tab, Touch,
-};
+use lab_kit::guide::Go::{self, Ask, Clock, From, InjectFault, Reaches, Said, Skip, Touch};
 use lab_kit::guide::Goal::{AtMost, Break, Keep};
 use lab_kit::guide::Look::{Law, Stage};
 use lab_kit::guide::{
@@ -40,7 +38,14 @@ const STORY: &[Stop] = &[
          after the delete. The cache stays stale.",
     ),
     Stop::new(
-        &[From("lease"), RACE, Said("refuses")],
+        &[
+            Ask(
+                "A slow reader has stored the old v1. Every hit returns that stale value, although the database has v2.",
+            ),
+            From("lease"),
+            RACE,
+            Said("refuses"),
+        ],
         Stage,
         "Now a miss gives the reader a lease: the right to store. The writer’s delete cancels the lease. The cache \
          refuses the old v1.",
@@ -82,56 +87,6 @@ const STORY: &[Stop] = &[
         "With request coalescing, or single flight, only the first miss fetches. The other 30 reads wait for its \
          value. The database gets one \
          query instead of 31.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("read-through"), Said("hit")],
-        Stage,
-        "Watch the cache fetch by itself. The reader never talks to the database.",
-    ),
-    Stop::new(
-        &[From("write-around"), Said("gets the stale")],
-        Stage,
-        "Watch the write bypass the cache. The reader gets v1 until the TTL ends.",
-    ),
-    Stop::new(
-        &[From("refresh-ahead"), Said("starts to refresh"), Said("database answers"), Said("hit")],
-        Stage,
-        "After half the TTL, a hit starts a fetch. Watch the reads keep hitting meanwhile.",
-    ),
-    Stop::new(
-        &[From("eviction"), Said("evicts")],
-        Stage,
-        "Watch LRU evict jam to make room for ham. Then set Eviction to FIFO: tea goes. With LFU, egg goes.",
-    ),
-    Stop::new(
-        &[From("ring"), Reaches("answered", 400.0), Skip, InjectFault],
-        Stage,
-        "Four caches stand on a ring, and one dies. Watch its keys: only they move, and miss.",
-    ),
-    Stop::new(
-        &[
-            From("workload=manual&mistake=set-after-write"),
-            Do("write tea"),
-            Do("write tea"),
-            Fire("set*v3"),
-            Rest,
-        ],
-        Stage,
-        "Two writers set the cache after their writes, and the second set arrives first. Watch the older value \
-         arrive last, and stay.",
-    ),
-    Stop::new(
-        &[From("write-back-load"), Tab("many=runs:100,show:unsaved")],
-        Stage,
-        "This write-back cache is under load. Compare the writes that a crash would lose with the formula.",
-    ),
-    Stop::new(
-        &[From("lamport"), Tab("check")],
-        Stage,
-        "Model-check Lamport’s cache, and count its states. Then run the table of strategies.",
     ),
 ];
 
@@ -206,16 +161,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Read-through",
-        "Write-around",
-        "Refresh-ahead",
-        "Eviction",
-        "One of four caches dies",
-        "Two writers set the cache",
-        "What write-back risks",
-        "Lamport’s cache",
-    ],
     scenario: Scenario::new(
         "workload keys rate writes arrivals fetch processors",
         &[Work::Count("answered")],
@@ -228,7 +173,6 @@ pub const GUIDE: Guide = Guide {
     key_terms: "cache-aside, write-through, write-back, cache invalidation, TTL",
     ending: "Cache and database cannot change in the same step. The order of their steps decides what can be stale, \
              and what a crash loses.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[
         Safeguard {

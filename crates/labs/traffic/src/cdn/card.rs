@@ -23,7 +23,6 @@ impl Lab for Cdn {
                 "Can anybody see a version that is too old or purged, a page in another language, or \
              somebody else’s account?",
             ),
-            picture: "An edge near the visitors answers from its copy, far from the origin",
             roles: &[
                 Role::Shortcut("Fetch a page", "?tab=real"),
                 Role::Tagline("A real caching proxy: a miss, then a hit"),

@@ -47,6 +47,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "One URL, different responses",
     judge: Judge::Proof(Proof {
         question: "Can a visitor see another person’s account?",
         harm: PRIVATE,

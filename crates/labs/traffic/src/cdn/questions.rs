@@ -1,4 +1,4 @@
-//! The questions of *Check* and *Many runs*.
+//! The questions of *Check*.
 
 use kernel::Span;
 use kernel::sweep::Length;

@@ -1,10 +1,8 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{CACHED, COLLAPSED, LANGUAGE, NOT_TOO_OLD, ONE_FETCH, PRIVATE, PURGED};
-use lab_kit::guide::Go::{
-    self, Clock, Do, Events, From, Judged, Reaches, Rest, Said, Skip, Tab, Touch,
-};
+use lab_kit::guide::Go::{self, Clock, Do, Events, From, Judged, Reaches, Rest, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -76,57 +74,14 @@ const STORY: &[Stop] = &[
             Judged(PRIVATE),
         ],
         Look::Law(PRIVATE),
-        "Not every response may be shared. This edge wrongly caches Raj’s account page. Mei asks for \
-         her own account and sees his.",
+        "Raj opens his account page through this edge. Mei then asks for her own account, which has the same \
+         address. She sees his page.",
     ),
     Stop::new(
         &[From("six-edges"), Reaches("loads", 126.0), Skip, PACE, Reaches("loads", 135.0)],
         Look::Stage,
         "A real CDN has edges worldwide. Each square is a cached object: “2f” is page 2 in French. The share of \
          hits, the hit ratio, is high. Only misses reach the origin.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[
-            From("edges=2&requests=0&objects=1&seed=1"),
-            Do("ask 4 1"),
-            Rest,
-            Skip,
-            Do("kill 1"),
-            Do("ask 1 1"),
-            Said("Ada gets*hit"),
-        ],
-        Look::Stage,
-        "The edge in Frankfurt stops. Watch Ada’s request go to Singapore, which has a copy already.",
-    ),
-    Stop::new(
-        &[From("stampede"), Said("Everybody wants"), Skip, Reaches("loads", 40.0)],
-        Look::Stage,
-        "A flash crowd meets edges without request coalescing. Watch requests for one picture pile up at the origin.",
-    ),
-    Stop::new(
-        &[From("scan"), Said("Somebody in Europe"), Skip, Said("Frankfurt asks for*76")],
-        Look::Named("Frankfurt"),
-        "A scan pushes popular objects out. Watch Frankfurt: in the next second, its hit ratio averages 45 % under \
-         LRU and 62 % under S3-FIFO.",
-    ),
-    Stop::new(
-        &[From("modulo"), Said("A machine in"), Skip, Said("Frankfurt asks")],
-        Look::Named("Frankfurt"),
-        "One of an edge’s four machines stops. Watch Frankfurt: in the next second, its hit ratio averages 61 % by \
-         modulo and 79 % on the ring.",
-    ),
-    Stop::new(
-        &[From("origin-down&cues="), Said("revalidated"), Skip, Do("down"), Said(": stale")],
-        Look::Stage,
-        "The origin stops. Watch the edges keep the site partly alive with stale copies.",
-    ),
-    Stop::new(
-        &[From("six-edges&objects=100"), Tab("many=runs:10,turn:room:1000:10000:4,show:hit_ratio")],
-        Look::Stage,
-        "Measure the hit ratio as the capacity grows. Compare it with the formula’s dashed line.",
     ),
 ];
 
@@ -231,14 +186,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "An edge stops",
-        "A thundering herd",
-        "A scan empties the cache",
-        "A machine of an edge stops",
-        "The origin stops",
-        "More capacity, more hits",
-    ],
     scenario: Scenario::new("objects zipf requests changes edges=0", &[Work::Count("served")]),
     ..Practice::NONE
 };
@@ -247,9 +194,8 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "TTL, stale, cache hit, origin, request coalescing",
     ending: "The second visitor was eight times faster, because the first one left a copy nearby. A longer TTL \
-             gives more cache hits, but serves an old version for longer. A personal response must never be \
-             shared.",
-    tries: TRIES,
+             gives more cache hits, but serves an old version for longer. And an edge can show one visitor’s \
+             account to another.",
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &[

@@ -114,7 +114,6 @@ impl Lab for ConsumerGroups {
             check: Some(
                 "With fixed partitions, is every message processed despite a crash, and each key in order?",
             ),
-            picture: "Three logs, a group’s offset in each, and the consumers that share them",
             ..Card::NONE
         },
         params: ConsumerGroups::PARAMS,

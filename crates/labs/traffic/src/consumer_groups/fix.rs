@@ -8,7 +8,7 @@ pub(super) const FIX: FixSpec = FixSpec {
     form: Form::Repair,
     choices: &[
         Choice::new(
-            "Commit a message’s offset once its work is done",
+            "Commit each offset when the message’s handler returns",
             "mistake=none",
             Costs(
                 "The successor starts at the committed offset, which is never past unfinished \
@@ -18,7 +18,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
         Choice::new(
-            "Replace a silent consumer after 1 s, and not 6 s",
+            "Reassign a silent consumer’s work after 1 s, and not 6 s",
             "session=1000",
             Violates(
                 KEPT,
@@ -28,7 +28,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
         Choice::new(
-            "Commit on a timer, 2 s after a message is fetched",
+            "Commit after 2 s, which is more than the usual work",
             "mistake=timed-commit",
             Violates(
                 KEPT,
@@ -39,7 +39,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
         Choice::new(
-            "Add two consumers, so that one is always standing by",
+            "Add two consumers, so that a standby can take over",
             "consumers=4",
             Violates(
                 KEPT,
@@ -49,6 +49,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "A consumer crashes",
     judge: Judge::Proof(Proof {
         question: "Can the group skip a message?",
         harm: KEPT,

@@ -1,8 +1,8 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{AGAIN, ENDS, KEPT, ORDERED, SECOND, TAKEN_OVER};
-use lab_kit::guide::Go::{Clock, Do, Events, From, Judged, Main, Reaches, Rest, Said, Skip, Touch};
+use lab_kit::guide::Go::{Ask, Clock, Do, Events, From, Judged, Main, Rest, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -32,8 +32,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("commits"), Main, Said("commits"), Said("fetches")],
         Look::Stage,
-        "C1, a consumer for billing, processes a message and commits the next offset. Reading deletes nothing. \
-         What lies after the committed offset is the consumer lag.",
+        "C1, a consumer for billing, reads messages. It commits an offset to record its progress. Reading deletes \
+         nothing. What lies after that offset is the consumer lag.",
     ),
     Stop::new(
         &[Rest, Skip, Do("join billing"), Rest, Do("join billing"), Rest, Do("join billing"), Rest],
@@ -57,6 +57,9 @@ const STORY: &[Stop] = &[
     Stop::new(
         // The crash follows a first commit. Before that, Kafka's default would skip to the end of the log.
         &[
+            Ask(
+                "Suppose that each consumer commits as soon as it fetches. After a crash, its group can skip a message.",
+            ),
             From("publish"),
             Do("publish ann"),
             Rest,
@@ -92,38 +95,6 @@ const STORY: &[Stop] = &[
         Look::Stage,
         "In another run, C2 commits before the work, and crashes. C1 takes over at offset 2, so billing never \
          processes ann #2. Delivery is at most once.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("messages=6"), Rest, Skip, Do("replay billing 1"), Rest],
-        Look::Stage,
-        "The group has read everything, and goes back to offset 1. Watch its lag return, and one message of each \
-         partition come again.",
-    ),
-    Stop::new(
-        &[From("grow"), Judged(ORDERED)],
-        Look::Stage,
-        "A third partition is added while the group has lag. Watch the key ann move to partition 2, where its new \
-         messages overtake the old ones.",
-    ),
-    Stop::new(
-        &[From("hot-key"), Reaches("lag", 15.0)],
-        Look::Stage,
-        "Over half of all messages have the key ann. Watch the lag of partition 2 grow, while other consumers wait.",
-    ),
-    Stop::new(
-        &[
-            From("consumers=3&interval=700&messages=18&seed=1"),
-            Said("C3 commits"),
-            Do("crash 3"),
-            Do("join billing"),
-            Said("in billing"),
-        ],
-        Look::Stage,
-        "C3 crashes, and a replacement joins at once. Watch the whole group stop: the rebalance waits until the \
-         session of C3 times out.",
     ),
 ];
 
@@ -209,12 +180,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Replay from an offset",
-        "One more partition",
-        "A hot key",
-        "A rebalance stops the group",
-    ],
     scenario: Scenario::new(
         "interval messages keys hot work traffic wire",
         &[Work::Count("processed")],
@@ -228,7 +193,6 @@ pub(super) const GUIDE: Guide = Guide {
     ending: "The log keeps its messages, and each group keeps one offset for each partition. After a crash, another \
              consumer goes on from that offset. So a commit after the work can repeat a message, and a commit before \
              it can lose one.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[commits_last("mistake=none"), commits_last("mistake=no-drain")],
     paced: &["publish", "commit-on-fetch"],

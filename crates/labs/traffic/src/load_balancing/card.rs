@@ -45,6 +45,9 @@ lab_kit::presets! { LoadBalancing::PARAMS;
         "The clients connect while server 1 is down. They keep their connections, so it stays idle after its restart.";
     "by-hand", "One POST", "load=0&servers=3&clients=3&seed=1&cues=Spost",
         "A client sends one POST. Send more requests, and crash a server while it works.";
+    "modulo", "Hashing by modulo", "load=40&policy=ip-hash&mistake=hash-modulo&seed=1&cues=Scrash%202",
+        "The hash is taken modulo the number of healthy servers, and server 2 crashes. Clients of other servers move \
+         too.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -61,6 +64,7 @@ const TRIALS: &[Trial] = &[
     Shows("crash", SAVED),
     Shows("crash&policy=ip-hash", MOVED),
     Breaks("sleeping", BUSIEST),
+    Breaks("modulo", STICKY),
     Trial::mean(Mean {
         scene: "hundred",
         metric: "response_time",
@@ -129,7 +133,6 @@ impl Lab for LoadBalancing {
             check: Some(
                 "Whenever a server crashes, is every GET answered, and no POST carried out twice?",
             ),
-            picture: "Four servers take turns, and requests pile up at the slow one",
             ..Card::NONE
         },
         params: LoadBalancing::PARAMS,

@@ -18,7 +18,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
         Choice::new(
-            "Resend any unanswered request to another server",
+            "Resend an unanswered GET or POST to another server",
             "mistake=resend-posts",
             Violates(
                 ONCE,
@@ -48,6 +48,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "When a server fails",
     judge: Judge::Proof(Proof {
         question: "Can a GET fail while another server is healthy?",
         harm: ANSWERED,

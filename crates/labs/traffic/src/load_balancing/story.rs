@@ -1,16 +1,14 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::properties::{ANSWERED, BUSIEST, MOVED, ONCE, OUT, SAVED, STICKY, TURNS, UNSURE};
 use super::{LoadBalancing, lesson};
-use lab_kit::guide::Go::{self, Clock, Do, Events, From, Judged, Reaches, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{self, Clock, Events, From, Judged, Reaches, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
 use lab_kit::play::Evidence::{Counted, Seen};
 use lab_kit::play::Tested;
 use lab_kit::until;
-
-const FIRST: Look = Look::Named("server 1");
 
 /// Policies that are compared play at the same speed.
 const TIME_LAPSE: Go = Clock(3.0);
@@ -82,47 +80,6 @@ const STORY: &[Stop] = &[
     ),
 ];
 
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("office"), Reaches("longest", 10.0)],
-        FIRST,
-        "The balancer hashes the address, and half of the users share one proxy. Watch server 1 get most of the \
-         requests.",
-    ),
-    Stop::new(
-        &[From("sleeping"), Reaches("longest", 6.0)],
-        Look::Law(BUSIEST),
-        "A new server stands beside three with idle connections. Watch requests queue there while the others have \
-         no work.",
-    ),
-    Stop::new(
-        &[From("by-hand&cues=Sget"), Said("sends GET 1"), Do("crash 1"), Judged(SAVED)],
-        Look::Named("server 2"),
-        "A server crashes while a GET is on its way. Watch the balancer try another server, so that the client \
-         gets its response.",
-    ),
-    Stop::new(
-        &[From("by-hand"), Said("carries out"), Do("crash 1"), Judged(UNSURE)],
-        Look::Law(ONCE),
-        "A server crashes while it works on a POST. The balancer must not resend it. Watch the client get an \
-         error.",
-    ),
-    Stop::new(
-        &[From("crash&policy=ip-hash&mistake=hash-modulo"), Said("2 out"), Skip, Judged(STICKY)],
-        Look::Law(STICKY),
-        "The hash is taken modulo the number of healthy servers, and one crashes. Watch clients of other servers \
-         move too.",
-    ),
-    Stop::new(
-        &[
-            From("hundred"),
-            Tab("many=runs:100,turn:policy:5:7:3,length:1000000000:1300000000:300000"),
-        ],
-        Look::Stage,
-        "Measure one, two and three choices at 90 % load. Mitzenmacher’s formula gives 10, 2.614 and 2.028 seconds.",
-    ),
-];
-
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "pay-twice",
@@ -189,14 +146,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Many users behind one proxy",
-        "Idle connections",
-        "A crash during a GET",
-        "A crash during a POST",
-        "Hashing by modulo",
-        "The power of two choices",
-    ],
     scenario: Scenario::new(
         "load speed clients office sleeping posts wire requests arrivals",
         &[Work::Count("answered")],
@@ -209,7 +158,6 @@ pub const GUIDE: Guide = Guide {
     key_terms: "round robin, least connections, health check, power of two choices, tail latency",
     ending: "A healthy server with little work should answer. Counts find that server, but fast errors and \
              stale counts mislead. Health checks and two random choices limit the damage.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[Safeguard {
         under: "load=0",

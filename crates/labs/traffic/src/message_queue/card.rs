@@ -47,6 +47,9 @@ lab_kit::presets! { MessageQueue::PARAMS;
         &[(2, 100_000, "poison")];
     "flaky", "Half of all deliveries fail", "failures=50&interval=4000&workers=3&seed=1",
         "Failed messages return after a backoff. One in eight fails three times, and becomes a dead letter.";
+    "no-dead-letters", "No dead-letter queue", "interval=3000&keys=1&mistake=no-dead-letters&seed=1",
+        "A poison message meets a queue without dead letters. Its backoff keeps doubling, and ann’s payments pile up.",
+        &[(2, 100_000, "poison")];
 
     ["Order"]
     "no-order", "No order", "order=none&keys=1&work-times=random&workers=3&interval=1000&seed=1",
@@ -161,7 +164,6 @@ impl Lab for MessageQueue {
             check: Some(
                 "Whenever a worker crashes or a timeout ends, is no payment lost, charged twice or out of order?",
             ),
-            picture: "A worker has crashed, and the timeout of its message runs down",
             ..Card::NONE
         },
         params: MessageQueue::PARAMS,

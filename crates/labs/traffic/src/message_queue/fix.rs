@@ -8,7 +8,7 @@ pub(super) const FIX: FixSpec = FixSpec {
     form: Form::Repair,
     choices: &[
         Choice::new(
-            "Delete each message as soon as a worker receives it",
+            "Delete each message first, so that no second worker gets it",
             "mistake=delete-first",
             Violates(
                 KEPT,
@@ -19,7 +19,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
         Choice::new(
-            "Hide a received message for 60 s, and not for 5 s",
+            "Hide each message for 60 s, far longer than a charge takes",
             "timeout=60000",
             Violates(
                 ONCE,
@@ -29,7 +29,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
         Choice::new(
-            "Set a message aside after one unacknowledged try",
+            "Deliver each message once, and set failed ones aside",
             "max-receives=1",
             Violates(
                 RETRIED,
@@ -40,7 +40,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(1),
         Choice::new(
-            "Store each message’s id together with its charge",
+            "Let each write to the database carry the message’s id",
             "mistake=none",
             Costs(
                 "The database stores id and charge in one transaction, and ignores an id that \
@@ -49,6 +49,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "A worker crashes",
     judge: Judge::Proof(Proof {
         question: "Can a payment be charged twice?",
         harm: ONCE,

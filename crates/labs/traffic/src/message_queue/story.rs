@@ -1,8 +1,8 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{AGAIN, ENDS, IGNORED, KEPT, ONCE, ORDERED, PASS, REMOVED, RETRIED};
-use lab_kit::guide::Go::{Clock, Do, Events, From, Judged, Main, Reaches, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Clock, Do, Events, From, Judged, Main, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -52,11 +52,14 @@ pub(super) const STORY: &[Stop] = &[
     Stop::new(
         &[From("slow&keys=1&messages=1"), Said("receives ann 1"), Skip, Clock(1.1), Judged(ONCE)],
         ONE_KEY,
-        "Now no worker crashes, but the work takes 6 s and the timeout only 4 s. Both workers receive ann 1. \
-         This database cannot recognise a duplicate, so ann pays twice.",
+        "Now no worker crashes, but the work takes 6 s and the timeout only 4 s. Both workers receive ann 1, \
+         and both charge it. So ann pays twice.",
     ),
     Stop::new(
         &[
+            Ask(
+                "Ann has paid twice. Each payment must be charged once, even if a worker is slow or crashes.",
+            ),
             From("slow&keys=1&messages=1&mistake=none"),
             Said("delivered again"),
             Skip,
@@ -96,67 +99,6 @@ pub(super) const STORY: &[Stop] = &[
         ONE_KEY,
         "This queue keeps order by hashing the partition key, ann, to one of two queue partitions. Add a third, \
          and the key moves from number 0 to 2. So ann 3 overtakes ann 2.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("delete-first"), Judged(KEPT)],
-        Look::Stage,
-        "This worker deletes a message before its work, and crashes. Watch the payment: the queue has no copy, so \
-         it is lost.",
-    ),
-    Stop::new(
-        &[From("crash&order=none&workers=3"), Judged(ORDERED)],
-        Look::Stage,
-        "This queue keeps no order, and a busy worker crashes. Watch ann 2 overtake ann 1 while ann 1 is hidden.",
-    ),
-    Stop::new(
-        &[
-            From("poison&keys=1&mistake=no-dead-letters"),
-            Said("hidden for 4 s"),
-            Skip,
-            Judged(ENDS),
-            Said("hidden for 8 s"),
-        ],
-        ONE_KEY,
-        "A poison message meets a queue without dead letters. Watch the backoff double to 8 s, and ann’s payments \
-         pile up.",
-    ),
-    Stop::new(
-        &[From("full"), Said("is full"), Said("is full")],
-        Look::Stage,
-        "The producer sends faster than the workers can charge, with a Capacity of 6. Watch it wait: that is \
-         backpressure.",
-    ),
-    Stop::new(
-        &[From("deadline"), Reaches("charged", 435.0), Skip, Reaches("charged", 455.0)],
-        Look::Stage,
-        "A request has 500 ms, with 40 ms of work at 80 % load. Watch p99: the work alone is fast enough, but with \
-         the wait it is not.",
-    ),
-    Stop::new(
-        &[From("random-work"), Tab("many=runs:20,turn:timeout:1000:8000:4,show:deliveries")],
-        Look::Stage,
-        "Measure deliveries per message. The work takes 2 s on average. For timeouts of 1, 2, 4 and 8 s, \
-         the formula gives 1.89, 1.42, 1.14 and 1.02.",
-    ),
-    Stop::new(
-        &[From("deadline"), Tab("many=runs:20,turn:work:10:40:3,show:p99")],
-        Look::Stage,
-        "Measure p99 as the work grows from 10 to 40 ms. Four times the work gives 16 times the \
-         p99: 58 and 921 ms by formula.",
-    ),
-    Stop::new(
-        &[From("flaky"), Tab("many=runs:20,turn:max-receives:1:5:5,show:dead")],
-        Look::Stage,
-        "Measure the dead letters when half of all deliveries fail. Each further receive halves their share.",
-    ),
-    Stop::new(
-        &[From("late-delete&keys=1"), Said("refuses"), Skip, Said("dead-letter")],
-        ONE_KEY,
-        "This queue refuses late deletes, as an SQS FIFO queue does. The work outlasts each timeout. Watch ann \
-         1 become a dead letter, though it is charged. A heartbeat prevents that.",
     ),
 ];
 
@@ -247,17 +189,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Deleting before the work",
-        "A queue without order",
-        "No dead-letter queue",
-        "Backpressure",
-        "A deadline and the wait",
-        "Deliveries and the timeout",
-        "How p99 grows with the work",
-        "How many dead letters",
-        "A late delete is refused",
-    ],
     scenario: Scenario::new(
         "work interval arrivals work-times failures keys messages wire deadline refuse-late",
         &[Work::Count("charged")],
@@ -271,7 +202,6 @@ pub const GUIDE: Guide = Guide {
     ending: "A crashed worker’s message comes back after the visibility timeout. So does a slow worker’s message. \
              That is why workers must be idempotent, and why receives need a limit. The timeout must also fit \
              the work: an SQS FIFO queue refuses a late delete.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: &[
         deletes_last("mistake=none"),

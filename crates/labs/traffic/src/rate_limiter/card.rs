@@ -36,6 +36,9 @@ lab_kit::presets! { RateLimiter::PARAMS;
         "25 requests meet a rate of 10 a second. One passes at once, 20 wait up to 2 s, and 4 are refused.";
     "cloudflare", "Cloudflare’s 49.5", "algorithm=sliding-counter&traffic=42-then-18&limit=50&window=60&seed=1",
         "42 requests in one minute, and 18 in the next 15 seconds. The estimate is 42 × 0.75 + 18 = 49.5.";
+    "nodelay", "nginx: burst=20 nodelay",
+        "algorithm=leaky-bucket&traffic=one-burst&limit=10&window=1&burst=20&nodelay=on&requests=25&seed=1",
+        "25 requests meet a rate of 10 a second. With nodelay, 21 pass at once, and 4 are refused.";
 
     ["Several servers"]
     "alone", "Servers count alone",
@@ -106,7 +109,6 @@ impl Lab for RateLimiter {
             question: "How many requests does a rate limit really let pass?",
             chapter: crate::TITLE,
             check: Some("Does each algorithm keep its bound? Can twice the limit pass?"),
-            picture: "Five algorithms judge the same requests, and one passes twice the limit",
             ..Card::NONE
         },
         params: RateLimiter::PARAMS,

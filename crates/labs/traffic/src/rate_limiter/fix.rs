@@ -44,6 +44,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "Count in windows",
     judge: Judge::Proof(Proof {
         question: "Can more than the limit pass within one window’s length?",
         harm: EXCEEDED,

@@ -1,11 +1,11 @@
-//! The questions of *Check* and *Many runs*.
+//! The questions of *Check*.
 
 use kernel::Span;
 use kernel::sweep::Length;
 use lab_kit::question::Measure::Metric;
 use lab_kit::question::{CheckQuestion, Curve, Fix, ManyQuestion, Quantity, Questions};
 
-pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY).with_proof("sliding-log");
+pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
 const ONE_CLIENT: &str =
     "a limit of 2 in 2 seconds, and any number of requests at each half second";

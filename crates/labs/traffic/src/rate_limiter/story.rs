@@ -1,10 +1,10 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::properties::{COUNTER, DELAYED, FIXED, LEAKY, LOG, REFUSED, TOKENS, TWICE};
 use super::{RateLimiter, lesson};
-use lab_kit::guide::Go::{Clock, From, Reaches, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Clock, From, Reaches, Skip, Touch};
 use lab_kit::guide::Goal::{AtLeast, AtMost, See};
-use lab_kit::guide::Look::{Figure, Law, Stage};
+use lab_kit::guide::Look::{Law, Stage};
 use lab_kit::guide::{
     Challenge, Gesture, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -43,7 +43,15 @@ const STORY: &[Stop] = &[
          Twice the limit passes in half a second.",
     ),
     Stop::new(
-        &[From("cloudflare"), Reaches("sent", 54.0), Skip, Reaches("sent", 61.0)],
+        &[
+            Ask(
+                "The fixed window passed 10 requests in half a second. At most 5 should pass in any 5 seconds.",
+            ),
+            From("cloudflare"),
+            Reaches("sent", 54.0),
+            Skip,
+            Reaches("sent", 61.0),
+        ],
         Stage,
         "A sliding counter adds a share of the previous window: 42 × 0.75 + 18 = 49.5. The limit in this example from \
          Cloudflare is 50, so the next request is refused.",
@@ -65,52 +73,6 @@ const STORY: &[Stop] = &[
         Stage,
         "Sharing has a race condition. All 8 requests read the count 0 before the first write arrives, so all pass. \
          Reading and writing must be one atomic step.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("race&mistake=none"), Reaches("sent", 8.0)],
-        Law(FIXED),
-        "Three servers change the shared count atomically. Count the requests that pass: exactly 5.",
-    ),
-    Stop::new(
-        &[From("nginx&burst=0"), Reaches("sent", 25.0)],
-        Figure("refused"),
-        "Here nginx gets 25 requests at once, with its default, burst=0. The rate is 10 a second. Watch only 1 pass.",
-    ),
-    Stop::new(
-        &[From("nginx"), Reaches("sent", 25.0)],
-        Figure("delayed"),
-        "Here “nginx: burst” is 20. Watch 1 request pass at once, 20 wait up to 2 s, and 4 get refused.",
-    ),
-    Stop::new(
-        &[From("nginx&nodelay=on"), Reaches("sent", 25.0)],
-        Figure("at_once"),
-        "Here “nginx: nodelay” is on as well. Watch the same 21 requests pass, but all at once.",
-    ),
-    Stop::new(
-        &[From("nginx&burst=12&delay=8"), Reaches("peak", 13.0)],
-        Figure("delayed"),
-        "Here “nginx: burst” is 12, and “nginx: delay” is 8. Watch 9 requests pass at once, 4 wait, and 12 get \
-         refused.",
-    ),
-    Stop::new(
-        &[From("edge&algorithm=sliding-log"), Reaches("sent", 15.0)],
-        Figure("peak"),
-        "Three bursts meet the sliding log. The first five entries stay for 5 s. Watch both later bursts get \
-         refused.",
-    ),
-    Stop::new(
-        &[From("edge&algorithm=sliding-counter"), Reaches("sent", 15.0)],
-        Figure("peak"),
-        "The same bursts meet the sliding counter. It weighs the first 5 requests as 1. Watch 9 pass within 5 s.",
-    ),
-    Stop::new(
-        &[From("side-by-side"), Tab("many=runs:100,show:refused_log")],
-        Stage,
-        "Measure a random client at 80 % of its limit. The sliding log still refuses 19.9 %, as the Erlang B formula \
-         says.",
     ),
 ];
 
@@ -230,16 +192,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "An atomic count",
-        "nginx without a burst",
-        "nginx with a burst",
-        "nginx with nodelay",
-        "nginx with two stages",
-        "The sliding log",
-        "The sliding counter",
-        "Refusals below the limit",
-    ],
     scenario: Scenario::new(
         "traffic limit servers window requests load arrivals write-time",
         &[Work::State("requests that pass", |machine| {
@@ -259,7 +211,6 @@ pub const GUIDE: Guide = Guide {
     key_terms: "token bucket, leaky bucket, fixed window, sliding log, burst",
     ending: "The same limit let 5, 9, 10 or 15 requests pass. The algorithm decides how large a burst can be. Several \
              servers keep its bound when they change one shared count atomically.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &[],

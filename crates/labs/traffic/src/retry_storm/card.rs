@@ -138,7 +138,6 @@ impl Lab for RetryStorm {
             question: "Why does a system stay down when the cause is gone?",
             chapter: crate::TITLE,
             check: Some("Can one pause cause wasted work, late attempts or too many retries?"),
-            picture: "A queue fills with attempts that nobody waits for, and goodput falls to zero",
             ..Card::NONE
         },
         params: RetryStorm::PARAMS,

@@ -11,7 +11,7 @@ pub(super) const FIX: FixSpec = FixSpec {
     form: Form::Repair,
     choices: &[
         Choice::new(
-            "Back off: wait longer before each further retry",
+            "Back off exponentially, so the server can catch up",
             "cure=back-off",
             Misses(
                 "Backoff sends the retries later, but sends just as many. Under a steady load \
@@ -19,16 +19,16 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
         Choice::new(
-            "Let clients retry only a tenth of their requests",
+            "Let all requests share one quota of retries, about 10 %",
             "cure=budget",
             Costs(
                 "A retry budget keeps the attempts below the server’s capacity, so the queue \
                  drains. The cost: until it has drained, most requests time out and get no \
-                 retry.",
+                 retry. A circuit breaker goes further, and stops all attempts for a while.",
             ),
         ),
         Choice::new(
-            "Double the clients’ timeout, from 1.5 s to 3 s",
+            "Double the timeout to 3 s, so that fewer attempts are late",
             "timeout=3000",
             Misses(
                 "A longer timeout hides a short pause. After a longer pause, the queue again \
@@ -37,7 +37,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
         Choice::new(
-            "Let the server drop attempts that would be late",
+            "Give each attempt a deadline that the server enforces",
             "cure=deadline",
             Costs(
                 "The server works only for clients that still wait, so it is useful as soon \
@@ -46,6 +46,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "Ending the storm",
     judge: Judge::Measurement(Measurement {
         question: "How many requests are answered, half a minute after a longer pause?",
         scene: "load=70&work=100&pause=6000&pause-at=1000",

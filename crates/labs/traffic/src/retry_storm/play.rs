@@ -145,7 +145,10 @@ fn cause(frame: &Frame<'_, RetryStorm>, round: &Round, counts: Counts) -> String
             format!("Each of {} layers retries, so the server has got {attempts}", model.layers)
         }
         None if counts.repeated > 0 && counts.failed == 0 && counts.wasted > 0 => {
-            format!("But of {attempts}, the server wasted its work on {late} that had timed out")
+            format!(
+                "The harm is wasted work: {late} of {attempts} finished after the timeout. With more load, that can \
+                 start a storm"
+            )
         }
         None if counts.repeated > 0 => {
             format!("With retries the server got {attempts}, and finished {late} too late")

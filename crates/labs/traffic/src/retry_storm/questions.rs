@@ -1,11 +1,11 @@
-//! The questions of *Check* and *Many runs*.
+//! The questions of *Check*.
 
 use kernel::Span;
 use kernel::sweep::Length;
 use lab_kit::question::Measure::Metric;
 use lab_kit::question::{CheckQuestion, Curve, Fix, ManyQuestion, Quantity, Questions};
 
-pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY).with_proof("breaker");
+pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
 const THREE_REQUESTS: &str = "one server, and three requests with one retry each";
 

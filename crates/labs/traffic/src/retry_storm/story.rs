@@ -1,18 +1,14 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{AWAITED, BUDGETED, CLOSES, IN_TIME, OPEN, SAVED, STOPPED};
 use kernel::Machine;
-use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Reaches, Said, Skip, Tab, Touch, Until};
+use lab_kit::guide::Go::{self, Clock, From, Judged, Said, Skip, Touch, Until};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
 use lab_kit::play::Evidence::{Counted, Seen};
 use lab_kit::play::Tested;
-
-/// The topics with pictures of their own.
-pub const LIMIT: &str = "limit";
-const MITIGATIONS: &str = "cures";
 
 /// Whether a run has lasted so many milliseconds.
 fn ms<const MS: u64>(machine: &dyn Machine) -> bool {
@@ -56,80 +52,9 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[Skip],
-        Look::Topic(LIMIT),
+        Look::Topic("limit"),
         "The same pause at other loads. The server stays down if the load is above 1 / (1 + retries). The more \
          retries, the lower that limit.",
-    ),
-    Stop::new(
-        &[
-            From("breaker&arrivals=steady"),
-            Until(ms::<3_500>),
-            Skip,
-            SLOW_MOTION,
-            Until(ms::<7_100>),
-        ],
-        Look::Stage,
-        "At 70 % load, a circuit breaker opens after ten failures in a row. No attempts pass, so the queue stops \
-         growing. Later, one successful probe closes the breaker.",
-    ),
-    Stop::new(
-        &[Skip],
-        Look::Topic(MITIGATIONS),
-        "Six fixes face the same pause. At 70 % load, backoff (waiting before a retry) is not enough. The fixes \
-         that work all shed some load.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("layers"), Reaches("tries", 243.0)],
-        Look::Stage,
-        "One request passes five layers with three attempts each. Watch the paused server get 3⁵ = 243 attempts.",
-    ),
-    Stop::new(
-        &[From("back-off"), Until(ms::<6_000>), Skip, Until(ms::<13_000>)],
-        Look::Stage,
-        "The clients use backoff with jitter at 70 % load. Watch the retries: they come later, but all of them \
-         come.",
-    ),
-    Stop::new(
-        &[From("budget"), Until(ms::<7_000>), Skip, Until(ms::<13_000>)],
-        Look::Stage,
-        "Ten requests earn one retry, so the attempts stay below the capacity. Watch the queue shrink.",
-    ),
-    Stop::new(
-        &[From("deadline"), Until(ms::<6_000>), Skip, Until(ms::<9_000>)],
-        Look::Stage,
-        "The server drops what it cannot finish in time. Watch the goodput: it is back right after the pause.",
-    ),
-    Stop::new(
-        &[From("short-queue&mistake=long-queue"), Until(ms::<8_000>), Skip, Until(ms::<13_000>)],
-        Look::Stage,
-        "The queue holds 150 attempts, which is more than one timeout of work. Watch the storm last. A limit of 50 \
-         ends it.",
-    ),
-    Stop::new(
-        &[
-            From("storm&arrivals=steady"),
-            Until(ms::<11_000>),
-            Skip,
-            Until(ms::<12_000>),
-            Do("flush"),
-            Until(ms::<17_000>),
-        ],
-        Look::Stage,
-        "The queue is emptied during the storm. Watch new attempts come in time again, and the retries stop.",
-    ),
-    Stop::new(
-        &[From("storm"), Tab("many=runs:100,turn:load:15:40:6,show:answered_share")],
-        Look::Stage,
-        "Measure loads from 15 to 40 % with random arrivals. Availability collapses near 1 / (1 + 3) = 25 %.",
-    ),
-    Stop::new(
-        &[From("one-queue"), Tab("many=runs:100,length:0:1000000000:200000,show:tail")],
-        Look::Stage,
-        "Measure one queue without faults. Its p99 is 4.605 times its mean. With Arrivals at \
-         bursts, the mean latency grows tenfold.",
     ),
 ];
 
@@ -260,16 +185,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Retries in five layers",
-        "Backoff is not enough",
-        "A retry budget",
-        "Deadlines",
-        "A queue that is too long",
-        "Emptying the queue",
-        "The load at which it stays down",
-        "Tail latency of one queue",
-    ],
     scenario: Scenario::new(
         "load pause pause-at arrivals work random-work",
         &[Work::Count("answered")],
@@ -281,10 +196,8 @@ pub(super) const PRACTICE: Practice = Practice {
 pub const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "retry storm, goodput, circuit breaker, backoff, metastable failure",
-    ending: "The pause only started the outage. Retries kept it going, because the server worked on attempts that \
-             nobody waited for. Such a self-sustaining outage is a metastable failure. A fix must send fewer \
-             attempts, or skip the late ones.",
-    tries: TRIES,
+    ending: "The pause only started the outage. Timeouts and retries kept it going, long after the server worked \
+             again. Such a self-sustaining outage is a metastable failure.",
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &["by-hand", "send"],

@@ -20,11 +20,11 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
         Choice::new(
-            "A saga, where an orchestrator requests each step",
+            "A saga, where a durable workflow runs each step",
             "yours=saga",
             Misses(
-                "A saga holds no locks, but only its orchestrator requests the next step. So an order stays half \
-                 done until that coordinator is back.",
+                "This is orchestration: the workflow runs on the coordinator, which alone requests the next step. \
+                 No lock is held, but an order stays half done until the coordinator is back.",
             ),
         ),
         Choice::new(
@@ -45,6 +45,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "A saga can also finish without its coordinator",
     judge: Judge::Measurement(Measurement {
         question: "How often does a crash leave an order hanging in your shop?",
         // By step 200, a few orders have ended, and others are under way.

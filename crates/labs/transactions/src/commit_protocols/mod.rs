@@ -9,7 +9,7 @@
 //! three at once.
 //!
 //! **What to try**: crash the coordinator, and compare which locks are held. Then cut a link of the
-//! coordinator, and see which protocol still agrees. Then vary the loss rate in *Many runs*.
+//! coordinator, and see which protocol still agrees. Then compare their costs in *Check*.
 //!
 //! Each protocol is proved in its own lab. This lab is not searched: the states of three shops at
 //! once would prove no more.

@@ -1,4 +1,4 @@
-//! The questions of *Check* and *Many runs*.
+//! The questions of *Check*.
 
 use lab_kit::question::Measure::{Broken, Metric};
 use lab_kit::question::{Curve, Failures, ManyQuestion, Quantity, Questions};

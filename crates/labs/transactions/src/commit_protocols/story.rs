@@ -1,10 +1,10 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{
     SAGA_IS_WHOLE, SAGA_UNDOES, THREE_IS_WHOLE, TWO_IS_WHOLE, YOURS_GOES_ON, YOURS_IS_WHOLE,
 };
-use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Rest, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -90,46 +90,6 @@ const STORY: &[Stop] = &[
         TWO,
         "You want locks and agreement on any network? Two-phase commit wins. Its participant has waited, and \
          commits when the partition heals.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[
-            From(one_order!("services=3")),
-            Said("3PC: Delivery*votes yes"),
-            Skip,
-            Do("crash 0"),
-            Said("3PC*has aborted"),
-            Said("3PC*has aborted"),
-            Said("3PC*has aborted"),
-            Said("2PC*is in doubt"),
-        ],
-        Look::Stage,
-        "All three coordinators crash after the votes. Compare the shops: two-phase commit keeps its locks. \
-         Three-phase commit aborts, and the saga stays half done.",
-    ),
-    Stop::new(
-        &[From("scarce"), Said("Saga*no rider"), Skip, Judged(SAGA_UNDOES)],
-        SAGA,
-        "The shops have one rider. Watch the dishes: only in the saga is one gone and then back.",
-    ),
-    Stop::new(
-        &[
-            From(one_order!("services=5")),
-            Said("3PC: Order 1 is confirmed"),
-            Skip,
-            Said("Saga: Order 1 is confirmed"),
-        ],
-        SAGA,
-        "The order needs five participants. Watch the saga ask one after the other, so that its customer gets the \
-         response last.",
-    ),
-    Stop::new(
-        &[From("bad-network"), Tab("many")],
-        Look::Stage,
-        "Measure a bad network in many runs. Vary “messages lost”, and compare the three curves of \
-         each quantity.",
     ),
 ];
 
@@ -231,7 +191,6 @@ const COMMITTED: &[Evidence] =
     &[Counted("two_committed", 1), Counted("three_committed", 1), Counted("saga_committed", 1)];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &["All coordinators crash", "One rider", "Five participants", "A bad network"],
     scenario: Scenario::new(
         crate::shop::SCENARIO_PARAMS,
         &[
@@ -248,7 +207,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "atomic, blocking, isolation, compensation, partition",
     ending: "No protocol wins every time. Choose a protocol by the price that you can accept: blocking, \
              disagreement in a partition, or visible half-done orders.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &["by-hand", "your-shop", "one-order", "cut-off"],

@@ -8,16 +8,16 @@ pub(super) const FIX: FixSpec = FixSpec {
     form: Form::Repair,
     choices: &[
         Choice::new(
-            "Retry the compensation once, after a timeout",
+            "Resend after a timeout, with a limit against retry storms",
             "mistake=two-tries",
             Violates(
                 WHAT_ENDED_IS_WHOLE,
-                "The compensation is lost, and so is its retry. The coordinator then stops, so the dish stays taken. \
-                 Any fixed number of attempts can fail in this way.",
+                "The limit here is two attempts, and both are lost. The coordinator then stops, so the dish stays \
+                 taken. Any fixed number of attempts can fail in this way.",
             ),
         ),
         Choice::new(
-            "Resend “undo this order” until acknowledged",
+            "Resend until acknowledged, and keep cancelled orders on disk",
             "mistake=none",
             Costs(
                 "A lost compensation is sent again. It names the order, so the participant recognises a duplicate: \
@@ -26,7 +26,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
         Choice::new(
-            "Resend “add 1 to the stock” until acknowledged",
+            "Resend until acknowledged, as an atomic increment of the stock",
             "mistake=keyless-undo",
             Violates(
                 COMPENSATIONS_ONCE,
@@ -36,7 +36,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
         Choice::new(
-            "Resend, and let a service forget undone orders",
+            "Resend until acknowledged, and clean up cancelled orders",
             "mistake=no-tombstone",
             Violates(
                 WHAT_ENDED_IS_WHOLE,
@@ -46,6 +46,7 @@ pub(super) const FIX: FixSpec = FixSpec {
         )
         .in_code(2),
     ],
+    lesson_at: "When an answer is lost",
     judge: Judge::Proof(Proof {
         question: "Can an order end half done?",
         harm: WHAT_ENDED_IS_WHOLE,

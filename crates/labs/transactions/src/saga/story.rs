@@ -1,11 +1,11 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{
     ALL_DONE, ALL_UNDONE, ANSWERS_ARE_TRUE, COMPENSATIONS_ONCE, HALF_DONE, STEPS_ONCE,
     WHAT_ENDED_IS_WHOLE,
 };
-use lab_kit::guide::Go::{Do, From, Judged, Lose, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Do, From, Judged, Lose, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -76,6 +76,7 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[
+            Ask("The compensation was lost, so the dish stays taken for an order that has failed."),
             From("one-order&riders=0&stock=1"),
             Said("undo order 1 sent"),
             Skip,
@@ -85,51 +86,6 @@ const STORY: &[Stop] = &[
         Look::Stage,
         "A correct coordinator resends the compensation until it is acknowledged. The compensation is idempotent: \
          a duplicate changes nothing. The dish is back.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[
-            From("one-order"),
-            Said("has done its step"),
-            Skip,
-            Do("crash 2"),
-            Said("lost"),
-            Said("lost"),
-        ],
-        Look::Law(WHAT_ENDED_IS_WHOLE),
-        "The DeliveryService crashes during an order. No lock is held. Watch the order stay half done until you \
-         restart the participant.",
-    ),
-    Stop::new(
-        &[From("one-order&style=choreographed&services=3&refusals=0"), Rest],
-        Look::Stage,
-        "This saga uses choreography. Watch each participant tell the next one. The coordinator leads only the \
-         first step.",
-    ),
-    Stop::new(
-        &[From("keyless"), Judged(STEPS_ONCE)],
-        Look::Stage,
-        "A request is resent without an idempotency key. Watch the participant take a second dish.",
-    ),
-    Stop::new(
-        &[From("no-tombstone"), Judged(WHAT_ENDED_IS_WHOLE), Rest],
-        Look::Law(WHAT_ENDED_IS_WHOLE),
-        "A compensation overtakes its step, and the participant keeps no tombstone. Watch it take a dish for a \
-         cancelled order.",
-    ),
-    Stop::new(
-        &[From("one-order"), Tab("check")],
-        Look::Stage,
-        "Run the model checker with one crash, one lost and one duplicated message. Every order can still end all \
-         done or all undone.",
-    ),
-    Stop::new(
-        &[From("bad-network"), Tab("many")],
-        Look::Stage,
-        "Measure a bad network in many runs. Vary “messages lost”, and see how “time half done” \
-         grows.",
     ),
 ];
 
@@ -230,14 +186,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "A participant crashes",
-        "Choreography",
-        "No idempotency key",
-        "A compensation overtakes",
-        "Every order of events",
-        "A bad network",
-    ],
     scenario: Scenario::new(crate::shop::SCENARIO_PARAMS, &[Work::Count("committed")]),
     unlisted: &["abandoned"],
     ..Practice::NONE
@@ -248,7 +196,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "local transaction, compensation, orchestration, isolation, idempotent",
     ending: "Each step committed at once, and a compensation undid it when a later step failed. No \
              order waited for a lock, but a second order saw the first half done.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &[

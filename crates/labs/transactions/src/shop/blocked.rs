@@ -17,5 +17,5 @@ pub(crate) fn blocked<P: Protocol>(state: &State<P>) -> Option<String> {
         1 => "1 lock is".to_owned(),
         count => format!("{count} locks are"),
     };
-    Some(format!("Blocked: {locks} held, and no participant in doubt can decide alone"))
+    Some(format!("Blocked: {locks} held, and no participant in doubt knows the decision"))
 }

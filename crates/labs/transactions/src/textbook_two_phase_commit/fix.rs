@@ -36,6 +36,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "One good run proves nothing",
     judge: Judge::Proof(Proof {
         question: "Can one manager commit while another has aborted?",
         harm: CONSISTENT,

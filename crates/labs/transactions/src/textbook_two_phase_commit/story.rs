@@ -1,8 +1,8 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{CAN_ABORT, CAN_COMMIT, CONSISTENT, IMPLEMENTS};
-use lab_kit::guide::Go::{Do, From, Rest, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Do, From, Rest, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -13,7 +13,7 @@ const TWO: &str = "managers=2";
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("Commit"),
-    "Now the rule is gone. Manager 1 prepares, and manager 2 aborts.",
+    "Take out the rule that a commit waits for all votes. Manager 1 prepares, and manager 2 aborts.",
     "Press “Commit” anyway.",
 );
 
@@ -27,8 +27,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Do("hear:1"), Do("hear:2"), Do("tm-commit")],
         Look::Stage,
-        "The coordinator is called the transaction manager. It has one rule: it may commit only \
-         after it has received “prepared” from every manager.",
+        "The coordinator is called the transaction manager. It receives the two votes, and \
+         decides to commit.",
     ),
     Stop::new(
         &[Do("commit:1"), Do("commit:2")],
@@ -46,11 +46,12 @@ const STORY: &[Stop] = &[
             Do("abort:1"),
         ],
         Look::Stage,
-        "Once more, but manager 2 aborts instead of preparing. Now the rule forbids a commit. So \
-         manager 1 is told to abort too.",
+        "Once more, but manager 2 aborts instead of preparing. The transaction manager decides to \
+         abort, so manager 1 aborts too.",
     ),
     Stop::new(
         &[
+            Ask("Manager 2 aborted alone, and the managers still agree."),
             From("managers=2&guard=off"),
             Do("prepare:1"),
             Do("choose-abort:2"),
@@ -60,45 +61,14 @@ const STORY: &[Stop] = &[
             Do("commit:1"),
         ],
         Look::Law(CONSISTENT),
-        "Without the rule, manager 1 commits, though manager 2 has aborted. That violates an invariant, which must \
-         hold in every state. Such a run is a counterexample.",
+        "A commit must wait for all votes. Without that rule, the managers disagree. That violates an invariant, \
+         which must hold in every state. Such a run is a counterexample.",
     ),
     Stop::new(
         &[From("the-seed-draws"), Rest],
         Look::Topic("states"),
         "With the rule, one good run is no proof: it visits 11 states. Three managers can reach \
          288. A model checker visits them all, as the Check tab does.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("managers=3"), Do("prepare:1")],
-        Look::Stage,
-        "Take the steps yourself. The buttons are the steps that are possible now. See when the \
-         transaction manager may commit.",
-    ),
-    Stop::new(
-        &[From("abort-after-all-prepared"), Rest],
-        Look::Stage,
-        "All managers are prepared. Watch the transaction manager abort: a commit is allowed then, but never \
-         required.",
-    ),
-    Stop::new(
-        &[From("managers=3"), Tab("check")],
-        Look::Stage,
-        "Prove it for three managers. Compare the model checker’s 288 states with the published count.",
-    ),
-    Stop::new(
-        &[From("managers=5"), Tab("check")],
-        Look::Stage,
-        "Check five managers. Then treat them as identical: 314 states stand for all 8,832.",
-    ),
-    Stop::new(
-        &[From("guard=off"), Tab("check")],
-        Look::Stage,
-        "Run the model checker without the rule that a commit waits for all. The shortest counterexample has two \
-         steps.",
     ),
 ];
 
@@ -189,13 +159,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "Take the steps yourself",
-        "An abort after all are prepared",
-        "The published 288 states",
-        "Identical managers",
-        "A commit that does not wait",
-    ],
     scenario: Scenario::new("managers steps", &[Work::Seen(CAN_COMMIT)]),
     ..Practice::NONE
 };
@@ -205,7 +168,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "resource manager, transaction manager, invariant, counterexample, model checker",
     ending: "One rule made the commit atomic: commit only when all are prepared. One counterexample disproves \
              a protocol, but a proof needs every reachable state.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &[

@@ -35,6 +35,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "When the coordinator crashes",
     judge: Judge::Proof(Proof {
         question: "Can one server commit an order that another aborts?",
         harm: ALL_AGREE,

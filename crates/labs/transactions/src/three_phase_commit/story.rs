@@ -1,8 +1,8 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{ALL_AGREE, ANSWERS_ARE_RIGHT, COMMIT_ALONE, COMMITTED, DECISIONS_STAY};
-use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Do, From, Judged, Rest, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -35,7 +35,16 @@ const STORY: &[Stop] = &[
          voted yes. This extra phase is the pre-commit.",
     ),
     Stop::new(
-        &[Touch(&GESTURE), Do("crash 0"), Judged(COMMITTED), Rest],
+        &[
+            Ask(
+                "If the coordinator crashes between two pre-commits, a failure detector reports it, a backup \
+                 leads, and all agree.",
+            ),
+            Touch(&GESTURE),
+            Do("crash 0"),
+            Judged(COMMITTED),
+            Rest,
+        ],
         Look::Stage,
         "The coordinator crashes. The participants compare their states: the termination protocol. Both are \
          pre-committed, so all voted yes, and both commit.",
@@ -62,38 +71,6 @@ const STORY: &[Stop] = &[
         Look::Law(ALL_AGREE),
         "Both sides follow the rules. The pre-committed side commits, and the uncertain side \
          aborts. No server crashed, but half of the order is done.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("one-is-ahead"), Said("is partitioned"), Skip, Rest],
-        Look::Stage,
-        "The coordinator crashes between two pre-commits. Watch one participant bring the other to pre-committed, \
-         so that both commit.",
-    ),
-    Stop::new(
-        &[From("alone"), Said("is partitioned"), Skip, Judged(ALL_AGREE)],
-        Look::Law(ALL_AGREE),
-        "Each participant decides alone after a crash between two pre-commits. Watch one commit, and the other abort.",
-    ),
-    Stop::new(
-        &[From("known-to-be-up"), Said("is partitioned"), Skip, Judged(COMMITTED)],
-        Look::Stage,
-        "A participant is partitioned, and the failure detector is never wrong. Watch all servers wait until the \
-         partition heals, and agree.",
-    ),
-    Stop::new(
-        &[From("one-order"), Tab("check")],
-        Look::Stage,
-        "The failure detector is perfect here. The model checker proves that no running server has to wait for a \
-         crashed one.",
-    ),
-    Stop::new(
-        &[From("one-order&detector=time-outs"), Tab("check")],
-        Look::Stage,
-        "Run the model checker with timeouts, and allow no crash. Slow messages alone are enough for half an \
-         order.",
     ),
 ];
 
@@ -157,20 +134,26 @@ const CHALLENGES: &[Challenge] = &[
     },
 ];
 
+const EACH_DECIDES_ALONE: Stop = Stop::new(
+    &[From("alone"), Said("is partitioned"), Skip, Judged(ALL_AGREE)],
+    Look::Law(ALL_AGREE),
+    "Each participant decides alone after a crash between two pre-commits. One commits, and the other aborts.",
+);
+
 const SAFEGUARDS: &[Safeguard] = &[
     Safeguard {
         under: "mistake=none",
         say: "After a crash, the running participants compare their states and decide together. The pre-commit \
               shows them whether any server can have committed.",
         offer: "Let each participant decide alone",
-        without: TRIES[1],
+        without: EACH_DECIDES_ALONE,
     },
     Safeguard {
         under: "",
         say: "This mistake does harm only at certain moments, and the crash missed them. The tab \
               Check tries every moment.",
         offer: "Show a crash at a bad moment",
-        without: TRIES[1],
+        without: EACH_DECIDES_ALONE,
     },
 ];
 
@@ -191,13 +174,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "A crash between pre-commits",
-        "Each participant decides alone",
-        "A perfect failure detector",
-        "The proof that nobody waits",
-        "Timeouts break it",
-    ],
     scenario: Scenario::new(crate::shop::SCENARIO_PARAMS, &[Work::Count("committed")]),
     ..Practice::NONE
 };
@@ -207,7 +183,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "pre-commit, termination protocol, non-blocking, failure detector, partition",
     ending: "The pre-commit let the participants finish without their coordinator: the protocol is non-blocking. \
              But when they mistook a partition for a crash, they did half an order.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &[

@@ -47,7 +47,6 @@ impl View for ThreePhaseCommit {
         ("pre-committed", PRE_COMMIT),
         ("pre-commit", PRE_COMMIT),
     ];
-    const POSTER: usize = 6;
 
     fn stage(frame: &Frame<'_, ThreePhaseCommit>, scene: &Scene) -> Html {
         let source = Source::alone(frame, frame.model.summary(frame.state));

@@ -25,7 +25,6 @@ impl Lab for TwoPhaseCommit {
                 Role::Shortcut("Place an order", "?tab=play"),
                 Role::Tagline("A food order: dish and rider, or neither"),
             ],
-            ..Card::NONE
         },
         params: PARAMS,
         presets: presets::PRESETS,

@@ -44,6 +44,7 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
     ],
+    lesson_at: "Why a timeout is no way out",
     judge: Judge::Proof(Proof {
         question: "Can a crash block the participants until the coordinator is back?",
         harm: BLOCKED,

@@ -1,8 +1,8 @@
-//! Story, things to try, and challenges.
+//! Story and challenges.
 
 use super::lesson;
 use super::properties::{ALL_AGREE, BLOCKED, COMMITTED, DECISIONS_STAY, EVERY_YES, NO_LOCK_STAYS};
-use lab_kit::guide::Go::{Clock, Do, From, Judged, Lose, Rest, Said, Skip, Tab, Touch};
+use lab_kit::guide::Go::{Ask, Clock, Do, From, Judged, Lose, Rest, Said, Skip, Touch};
 use lab_kit::guide::{
     Challenge, Gesture, Goal, Guess, Guide, Look, Practice, Safeguard, Scenario, Stop, Task, Work,
 };
@@ -71,68 +71,26 @@ const STORY: &[Stop] = &[
             Said("is in doubt"),
         ],
         Look::Law(NO_LOCK_STAYS),
-        "The price is blocking: the coordinator crashes after both votes. The participants are in doubt: they may \
-         not decide alone. Both locks stay held.",
+        "Now the coordinator crashes after both votes. The participants are in doubt: they do not know the \
+         decision. Both locks stay held: this is called blocking.",
     ),
     Stop::new(
-        &[Do("restart 0"), Rest],
+        &[
+            Ask(
+                "The coordinator is down, and the dish and the rider stay locked. Any change must keep each order atomic.",
+            ),
+            Do("restart 0"),
+            Rest,
+        ],
         Look::Law(ALL_AGREE),
-        "The coordinator restarts and finds no decision in its log, so it answers “abort”. Both participants \
-         release their locks. The customer retries, and is refused.",
+        "The participants must wait, because the decision may be “commit”. The coordinator restarts, finds no \
+         decision in its log, and answers “abort”. The locks are released.",
     ),
     Stop::new(
         &[From("no-rider"), Said("Order 1 is confirmed"), Said("Order 2: "), Skip, Rest],
         Look::Stage,
         "An order can also fail without a crash. No rider is free, so the DeliveryService votes no, even before \
          “prepare”. The coordinator aborts, and the dish is released.",
-    ),
-];
-
-pub(super) const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("lost-vote"), Said("prepare order 1 sent"), Skip, Rest],
-        Look::Stage,
-        "Both participants vote yes, but one vote is lost. Watch the coordinator time out and abort the order.",
-    ),
-    Stop::new(
-        &[From("lost-decision"), Said("decides to commit"), Skip, Rest],
-        Look::Law(ALL_AGREE),
-        "The decision is lost. Watch the participant in doubt ask the coordinator, and commit too.",
-    ),
-    Stop::new(
-        &[
-            From("one-order&refusals=0&cooperative=on"),
-            Said("prepare order 1 sent"),
-            Skip,
-            Lose("Delivery*prepare"),
-            Do("crash 0"),
-            Said("Inventory*has aborted"),
-        ],
-        Look::Stage,
-        "The coordinator crashes. Watch the participants ask each other: one has not voted yet, so both can safely \
-         abort.",
-    ),
-    Stop::new(
-        &[From("hasty"), Said("Delivery*is in doubt"), Skip, Judged(ALL_AGREE)],
-        Look::Law(ALL_AGREE),
-        "The coordinator sends “commit” before it is on disk, and crashes. Watch it forget its decision, and tell \
-         the second participant to abort.",
-    ),
-    Stop::new(
-        &[From("one-order&mistake=forgetful"), Tab("check")],
-        Look::Stage,
-        "A participant votes before its record is on disk. The model checker finds the shortest counterexample.",
-    ),
-    Stop::new(
-        &[From("bad-network"), Tab("many")],
-        Look::Stage,
-        "Measure a bad network in many runs. Vary “messages lost”, and see how “time in doubt” \
-         grows.",
-    ),
-    Stop::new(
-        &[From("two-phase"), Tab("real")],
-        Look::Stage,
-        "Run the servers for real, and crash one every 2 s. Then stop them and check the properties.",
     ),
 ];
 
@@ -229,7 +187,12 @@ const SAFEGUARDS: &[Safeguard] = &[
         say: "This mistake does harm only at certain moments, and the crash missed them. The tab \
               Check tries every moment.",
         offer: "Show a crash at a bad moment",
-        without: TRIES[3],
+        without: Stop::new(
+            &[From("hasty"), Said("Delivery*is in doubt"), Skip, Judged(ALL_AGREE)],
+            Look::Law(ALL_AGREE),
+            "The coordinator sends “commit” before it is on disk, and crashes. It forgets its decision, and tells \
+             the second participant to abort.",
+        ),
     },
 ];
 
@@ -250,15 +213,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "A lost vote",
-        "A lost decision",
-        "The participants ask each other",
-        "A commit that is not on disk",
-        "A vote that is not on disk",
-        "A bad network",
-        "Real servers, real crashes",
-    ],
     scenario: Scenario::new(crate::shop::SCENARIO_PARAMS, &[Work::Count("committed")]),
     ..Practice::NONE
 };
@@ -268,7 +222,6 @@ pub(super) const GUIDE: Guide = Guide {
     key_terms: "coordinator, participant, prepare, in doubt, blocking",
     ending: "Without a protocol, one crash left half an order. With two-phase commit the participants always \
              agreed, but they had to wait for a crashed coordinator.",
-    tries: TRIES,
     challenges: CHALLENGES,
     safeguards: SAFEGUARDS,
     paced: &[

@@ -34,7 +34,6 @@ impl View for TwoPhaseCommit {
         ("prepared", Colour::Wait),
         ("in doubt", Colour::Wait),
     ];
-    const POSTER: usize = 6;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)

@@ -47,7 +47,6 @@ impl Lab for Whiteboard {
             question: "Does your own design stay fast, and does its data stay right?",
             chapter: crate::TITLE,
             check: Some("Can two requests and one fault lose or duplicate a write?"),
-            picture: "Requests flow through a design that you draw, and its bottleneck shows.",
             roles: &[Role::DesignBoard],
         },
         params: Params::PARAMS,
@@ -127,7 +126,6 @@ mod view {
 
     impl View for Whiteboard {
         const STYLE: &'static str = draw::STYLE;
-        const POSTER: usize = 3;
         const COLOURS: &'static [(&'static str, Colour)] = &[
             ("api", Colour::Owner(0)),
             ("db", Colour::Owner(5)),

@@ -1,4 +1,4 @@
-//! Story, things to try and challenges. The challenges are the design problems of `design_catalog`.
+//! Story and challenges. The challenges are the design problems of `design_catalog`.
 
 use super::lesson;
 use design_catalog::problems::CHALLENGES;
@@ -65,30 +65,6 @@ const STORY: &[Stop] = &[
     ),
 ];
 
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("likes&example=likes-async"), Clock(1.0), Judged(KEPT)],
-        Law(KEPT),
-        "This primary does not wait for its replica. Watch the failover lose the likes of the last 100 ms.",
-    ),
-    Stop::new(
-        &[From("example=short-links&seed=1"), Clock(1.0), Reaches("answered", 4_000.0)],
-        Stage,
-        "One link gets a fifth of all clicks. Watch its writes wait for one lock, while cores of the database are \
-         idle.",
-    ),
-    Stop::new(
-        &[From("example=payments&seed=1"), Clock(1.0), Judged(ONCE)],
-        Law(ONCE),
-        "The bank charges, and its response is lost. Watch the shop retry, so that the bank charges again.",
-    ),
-    Stop::new(
-        &[From("hotrod&load=500"), Clock(2.0), Reaches("answered", 30.0)],
-        Topic("request"),
-        "HotROD gets five requests a second. Watch them wait at customer, which serves one at a time.",
-    ),
-];
-
 pub(super) const TESTED: &[Tested] = &[
     Tested { law: KEPT, by: &[Marked(" dies"), Marked("the run ends")] },
     Tested { law: ONCE, by: &[Counted("answered", 2)] },
@@ -101,7 +77,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &["An asynchronous replica", "A hot key", "A blind retry", "One lock in a real program"],
     scenario: Scenario::new("load fault-at traffic example", &[Work::Count("answered")]),
     ..Practice::NONE
 };
@@ -109,9 +84,8 @@ pub(super) const PRACTICE: Practice = Practice {
 pub const GUIDE: Guide = Guide {
     story: STORY,
     key_terms: "throughput, bottleneck, conditional write, idempotency key, SLO",
-    ending: "A design is judged by each SLO (service level objective), such as 99 % availability. Draw your own on \
+    ending: "A design is judged by each SLO (service level objective), such as 99 % availability. Draw your own in \
              Play, or solve a design problem on Practice.",
-    tries: TRIES,
     challenges: CHALLENGES,
     // The parameters do not know the design of a link, so these words are true of every design.
     safeguards: &[Safeguard {

@@ -56,6 +56,10 @@ lab_kit::presets! { Design::PARAMS;
         "The database is sized for the misses. Without the cache, all reads time out, so none fills it again.";
     "retry-storm", "A retry storm", real!("retries=3&spike=3&spike-for=3&seed=1"),
         "A spike of 3 s fills the queues. The retries keep them full after the spike has ended.";
+    "cache-refills", "A rate limit refills the cache",
+        real!("writes=0&reads=7&hits=95&database-cores=2&fault=cache&limit=350&seed=1"),
+        "The cache dies, but a rate limit of 350 protects the database. So reads fill the cache again, and its hit \
+         ratio rises ever more slowly.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -128,7 +132,6 @@ impl Lab for Architecture {
             check: Some(
                 "Does the death of one machine leave a request without a path, or lose a write?",
             ),
-            picture: "Requests flow through a whole system, and one component is the bottleneck",
             ..Card::NONE
         },
         params: Design::PARAMS,

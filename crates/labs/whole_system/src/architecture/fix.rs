@@ -8,7 +8,7 @@ pub(super) const FIX: FixSpec = FixSpec {
     form: Form::Repair,
     choices: &[
         Choice::new(
-            "Add two synchronous replicas of the database",
+            "Keep three copies of the database, all always up to date",
             "replicas=2",
             Violates(
                 PATH,
@@ -17,16 +17,17 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
         Choice::new(
-            "Add an asynchronous replica and a second load balancer",
+            "Add a standby balancer, and a replica that never delays a write",
             "replicas=1&replication=asynchronous&balancers=2",
             Violates(
                 KEPT,
-                "The primary acknowledges a write, and dies before its replica has received that write. The replica \
-                 takes over without it. The system runs again, but the acknowledged write is lost.",
+                "This replica is asynchronous. The primary acknowledges a write, and dies before the replica has \
+                 received that write. The replica takes over without it. The system runs again, but the \
+                 acknowledged write is lost.",
             ),
         ),
         Choice::new(
-            "Add another database shard and a second load balancer",
+            "Run two balancers, and spread the data over two databases",
             "shards=2&balancers=2",
             Violates(
                 PATH,
@@ -35,15 +36,16 @@ pub(super) const FIX: FixSpec = FixSpec {
             ),
         ),
         Choice::new(
-            "Add a synchronous replica and a second load balancer",
+            "Add a standby balancer, and a replica that writes wait for",
             "replicas=1&replication=synchronous&balancers=2",
             Costs(
-                "Database and load balancer each have a spare for one crash, and the replica has every acknowledged \
-                 write. The cost: two more machines, and a round trip for each write. Writes still fail until the \
-                 failover ends.",
+                "Database and load balancer each have a spare for one crash, and the synchronous replica has every \
+                 acknowledged write. The cost: two more machines, and a round trip for each write. Writes still \
+                 fail until the failover ends.",
             ),
         ),
     ],
+    lesson_at: "the load balancer gets a standby too",
     judge: Judge::Proof(Proof {
         question: "Can one dead machine cause an outage that lasts?",
         harm: PATH,

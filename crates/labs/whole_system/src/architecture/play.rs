@@ -41,11 +41,12 @@ fn fault(script: &mut Script) -> Option<String> {
         (true, _) => (primary, "a primary of the database"),
         (false, _) => (Component::Balancer.at(state.balancer), "the load balancer"),
     };
-    let request = if model.has_writes() { Action::Write } else { Action::Read };
+    let (request, kind) =
+        if model.has_writes() { (Action::Write, "write") } else { (Action::Read, "read") };
     script.act(&Action::Kill { id }.text())?;
     script.settle()?;
     script.act(&request.text())?;
-    Some(["Kill ", name].concat())
+    Some(["Kill ", name, ", then send a ", kind].concat())
 }
 
 fn plain_fault(_: &Architecture, state: &State) -> Option<Action> {

@@ -1,4 +1,4 @@
-//! The tab *For real*: what real runs of three designs measured, and the command that runs the present design.
+//! *For real*, in *Play*: what real runs of three designs measured, and the command that runs the present design.
 
 use gloo::timers::callback::Interval;
 use kernel::decimal::fixed;

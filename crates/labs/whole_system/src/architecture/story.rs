@@ -1,4 +1,4 @@
-//! Story and things to try.
+//! The story and the safeguards.
 
 #[cfg(test)]
 mod tests;
@@ -9,7 +9,7 @@ use super::properties::{
     BALANCER, CACHE, DATABASE, DESPITE, KEPT, ONCE, PATH, PROMOTED, QUEUE, SERVER, STANDBY, STORED,
 };
 use kernel::Machine;
-use lab_kit::guide::Go::{Clock, From, Judged, Said, Skip, Tab, Touch, Until};
+use lab_kit::guide::Go::{Ask, Clock, From, Judged, Said, Skip, Touch, Until};
 use lab_kit::guide::{Gesture, GuessTopic, Guide, Look, Practice, Safeguard, Stop};
 use lab_kit::play::Evidence::{Marked, Seen};
 use lab_kit::play::Tested;
@@ -26,8 +26,9 @@ macro_rules! grown {
         grown!($($params),+; Until(secs::<8>))
     };
     ($($params:literal),+; $($end:expr),+) => { grown!($($params),+; Until(secs::<3>); $($end),+) };
-    ($($params:literal),+; $($calm:expr),+; $($end:expr),+) => {
+    ($(Ask($harm:literal),)? $($params:literal),+; $($calm:expr),+; $($end:expr),+) => {
         &[
+            $(Ask($harm),)?
             From(concat!(
                 "seed=1&reads=45&writes=5&work=13000&query=5500&job=80&hits=90&cdn-hits=90&cores=2&\
                  database-cores=1&policy=least-connections&replication=synchronous&warm-up=fills&updates=10",
@@ -102,90 +103,14 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         grown!(
+            Ask("Take a simpler design: one load balancer, a few servers, a cache and one database. Any one machine can die."),
             "users=4000000&fault=database",
             "servers=4&cdn=on&queues=1&workers=8&shards=2&replicas=1&failover=3";
-            Said("takes over"), Clock(2.0), Until(secs::<10>)
+            Until(secs::<3>); Said("takes over"), Clock(2.0), Until(secs::<10>)
         ),
         Look::Topic(DESIGNS[6]),
         "Each shard gets a synchronous replica. The same machine dies, and writes fail until its replica takes over. \
          That takes 4.5 s here, and 60 to 120 s on Amazon RDS.",
-    ),
-];
-
-pub const TRIES: &[Stop] = &[
-    Stop::new(
-        &[From("monolith"), Until(secs::<5>)],
-        Look::Stage,
-        "A monolith runs on ten servers. Each server can take any request. Note the p50 latency.",
-    ),
-    Stop::new(
-        &[From("microservices"), Until(secs::<5>)],
-        Look::Stage,
-        "Five microservices divide the same servers. Each request waits in three queues. Watch the p50: it is \
-         higher.",
-    ),
-    Stop::new(
-        &[From("larger-machine"), Until(secs::<5>)],
-        Look::Stage,
-        "One server has 16 cores. Note the p50 latency. Then kill the server: all requests fail.",
-    ),
-    Stop::new(
-        &[From("more-machines"), Until(secs::<5>)],
-        Look::Stage,
-        "Eight servers divide the same cores. Watch the p50: it is higher. Then kill one server: the others take \
-         its requests.",
-    ),
-    Stop::new(
-        &[From("autoscaling"), Until(secs::<50>)],
-        Look::Stage,
-        "The autoscaler meets a spike, and needs two steps. Watch the chart: requests fail for over half a minute.",
-    ),
-    Stop::new(
-        &[From("cache-dies"), Until(secs::<20>)],
-        Look::Stage,
-        "The cache dies. All reads overload the database, and time out. Watch the restarted cache stay empty.",
-    ),
-    Stop::new(
-        &[From("cache-dies&limit=350"), Until(secs::<20>)],
-        Look::Stage,
-        "A rate limit of 350 protects that database, so reads fill the cache again. Watch its hit ratio rise ever \
-         more slowly.",
-    ),
-    Stop::new(
-        &[
-            From("small&replicas=1&replication=asynchronous&failover=3&fault=database"),
-            Judged(KEPT),
-        ],
-        Look::Law(KEPT),
-        "Replication is asynchronous, and a primary dies. Watch its replica take over without the latest writes.",
-    ),
-    Stop::new(
-        &[From("retry-storm"), Until(secs::<15>)],
-        Look::Stage,
-        "Watch retries keep the servers overloaded after a spike. Then set Fix to “retry budget”: the servers \
-         recover.",
-    ),
-    Stop::new(
-        &[From("test-system"), Tab("many=runs:20,show:mean_latency")],
-        Look::Stage,
-        "This measures the test system. Compare its mean latency with Jackson’s formula: 12.815 ms.",
-    ),
-    Stop::new(
-        &[From("small"), Tab("check")],
-        Look::Stage,
-        "On Check, tick “Continue after the first violation”. The model checker finds two single points of failure.",
-    ),
-    Stop::new(
-        &[
-            From(
-                "seed=1&fault=each&outage=4&balancers=2&servers=4&replicas=1&database-cores=8&queues=2&job=10&\
-                 replication=synchronous&failover=2&warm-up=fills",
-            ),
-            Until(secs::<24>),
-        ],
-        Look::Stage,
-        "Each component has a spare, and five machines die in turn. Watch the chart: requests fail only until a \
-         failover.",
     ),
 ];
 
@@ -227,20 +152,6 @@ pub(super) const TESTED: &[Tested] = &[
 ];
 
 pub(super) const PRACTICE: Practice = Practice {
-    tries: &[
-        "A monolith",
-        "Five microservices",
-        "One large server",
-        "Eight small servers",
-        "Autoscaling comes late",
-        "The cache dies",
-        "A rate limit refills the cache",
-        "A failover loses writes",
-        "A retry storm",
-        "Jackson’s formula",
-        "Single points of failure",
-        "A spare for each component",
-    ],
     scenario: super::problems::SCENARIO,
     task_topic: Some(WHOLE_RUN),
     guess_topics: &[GuessTopic { challenge: "url-shortener", topic: CODES }],
@@ -253,8 +164,7 @@ pub const GUIDE: Guide = Guide {
     ending: "The system serves 32 times as many users as at first. Each new component removed one bottleneck, and the \
              next one appeared. The CDN, the load balancer and the queue are still single points of failure. An \
              SLO (service level objective) says what is good enough, such as 99 % availability. Each user sends 50 \
-             requests a day here, 7 on Play.",
-    tries: TRIES,
+             requests a day here, 7 in Play.",
     challenges: PROBLEMS,
     safeguards: SAFEGUARDS,
     paced: &["by-hand"],

@@ -1,6 +1,6 @@
 //! The nodes of an article as elements.
 
-use super::{Example, Page, Place, example, picture, sequence};
+use super::{Example, Page, Place, example, sequence};
 use crate::Entry;
 use crate::article::Node;
 use crate::article::sequence::Sequence;
@@ -57,7 +57,6 @@ impl Blocks<'_> {
             "pre" => scroller().child(tag!(pre).child(fill(tag!(code)))),
             "code" if node.text().len() <= 24 => fill(tag!(code, class: "unbroken")),
             "exercise" => fill(tag!(div, class: "exercise")),
-            "story" => picture(value.parse().unwrap_or(1), fill(tag!(figcaption)), self.page),
             "sequence" => self.sequence(lines(node)),
             "figure" => tag!(pre, role: "alert").text("A figure stands directly below its list."),
             _ => fill(Tag::new(name, &[], [])),

@@ -1,4 +1,4 @@
-//! A lesson as elements. The tab *Lesson* and a lab's static page both draw it so.
+//! A lesson as elements. The tab *Learn* and a lab's static page both draw it so.
 
 mod blocks;
 mod code;
@@ -21,8 +21,6 @@ pub enum Place {
     Lab(&'static str),
     /// The lesson of a lab.
     Lesson(&'static str),
-    /// A stop of this lab's story, counted from 1.
-    Stop(usize),
     /// A run of this lab, as a link has it.
     Run(String),
     /// The list of terms.
@@ -37,12 +35,14 @@ pub trait Page {
     fn address(&self, place: Place) -> String;
     /// The title of a lab, if the site has it.
     fn title(&self, slug: &str) -> Option<&'static str>;
-    /// The picture of a stop, counted from 1.
-    fn picture(&self, stop: usize) -> yew::Html;
     /// A worked example with its figure.
     fn example(&self, example: Example) -> yew::Html;
     /// An empty control that leads to the section with this id.
     fn to_section(&self, id: &'static str) -> Tag;
+    /// An empty control that leads to the tab *Practice*.
+    fn to_practice(&self) -> Tag;
+    /// Whether the lesson has the interview's questions. In the app, *Practice* has them.
+    fn has_interview(&self) -> bool;
 }
 
 const CODE: &str = "The code";
@@ -59,7 +59,7 @@ const SECTIONS: [(&str, &str); 11] = [
     ("interview", "In an interview"),
     ("real-systems", "In real systems"),
     ("sources", "Sources"),
-    ("next", "What to do next"),
+    ("next", "Related labs"),
     ("about", ABOUT),
 ];
 
@@ -91,26 +91,31 @@ pub fn draw(lab: &Entry, codes: &[Code], page: &dyn Page) -> Tag {
         contents =
             contents.child(tag!(li, "data-section": id).child(page.to_section(id).text(title)));
     }
-    let contents = tag!(nav, class: "contents", "aria-label": "Contents").child(contents);
-    tag!(article, class: "lesson").child(contents).child(text)
+    let skip = tag!(p, class: "skip-ahead").child(page.to_practice().text("Skip to Practice →"));
+    let contents =
+        tag!(nav, class: "contents", "aria-label": "Contents").child(contents).child(skip);
+    let onward = tag!(p, class: "way-on").child(page.to_practice().text("Next: Practice →"));
+    tag!(article, class: "lesson").child(contents).child(text.child(onward))
+}
+
+/// The interview's questions, each with its answer in a fold. `paragraph` draws one of an answer.
+pub fn interview(lab: &Entry, paragraph: &dyn Fn(&'static str) -> Tag) -> Vec<Tag> {
+    let card = lab.texts().interview;
+    let fold = |question: &'static str, answer: &[&'static str]| {
+        let summary = tag!(summary).text(question.replace('`', ""));
+        tag!(details).child(summary).children(answer.iter().map(|it| paragraph(it)))
+    };
+    let follow_ups = card.follow_ups.iter().map(|&(question, answer)| fold(question, &[answer]));
+    [fold(card.question, card.answer)].into_iter().chain(follow_ups).collect()
 }
 
 /// The parts of a section of a fixed form, which is not in the article.
 fn fixed(id: &str, lab: &Entry, page: &dyn Page) -> Vec<Tag> {
-    let (guide, Texts { lesson, interview: card, systems, .. }) = (&lab.guide, lab.texts());
-    let paragraph = |text| prose(tag!(p), text, page);
+    let (guide, Texts { lesson, systems, .. }) = (&lab.guide, lab.texts());
     let points = |texts: &[&'static str]| list(texts.iter().map(|it| prose(tag!(li), it, page)));
     match id {
         "remember" => points(guide.remember).into_iter().collect(),
-        "interview" if !card.question.is_empty() => {
-            let fold = |question: &'static str, answer: &[&'static str]| {
-                let summary = tag!(summary).text(question.replace('`', ""));
-                tag!(details).child(summary).children(answer.iter().map(|it| paragraph(it)))
-            };
-            let follow_ups =
-                card.follow_ups.iter().map(|&(question, answer)| fold(question, &[answer]));
-            [fold(card.question, card.answer)].into_iter().chain(follow_ups).collect()
-        }
+        "interview" if page.has_interview() => interview(lab, &|text| prose(tag!(p), text, page)),
         "real-systems" => systems.iter().flat_map(|it| system(it, page)).collect(),
         "sources" => {
             let terms = tag!(a, href: page.address(Place::Terms));
@@ -143,13 +148,6 @@ fn source(source: &Source) -> Tag {
 fn list(items: impl Iterator<Item = Tag>) -> Option<Tag> {
     let items: Vec<Tag> = items.collect();
     (!items.is_empty()).then(|| tag!(ul).children(items))
-}
-
-/// The picture of a stop, with its caption and a link to the stop.
-fn picture(stop: usize, caption: Tag, page: &dyn Page) -> Tag {
-    let link = tag!(a, href: page.address(Place::Stop(stop)));
-    let link = link.text(format!("Watch stop {stop} of the story"));
-    tag!(figure).child(page.picture(stop)).child(caption.text(" ").child(link))
 }
 
 /// Plain prose, in which what stands between backticks is code.

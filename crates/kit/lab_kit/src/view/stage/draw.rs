@@ -17,7 +17,6 @@ use yew::{Html, Properties, component, html};
 
 pub use super::card::{ROOMY, chip};
 pub use super::moving::dial;
-pub use super::thumb::{small, thumb};
 
 /// The style sheet of the shared stage. The page adopts it for all labs.
 pub const STYLE: &str = include_str!("style.css");

@@ -34,7 +34,6 @@ mod plans;
 pub mod signs;
 #[cfg(test)]
 mod tests;
-mod thumb;
 mod wires;
 
 use kernel::{Frame, Model, NodeStatus, Place, Row, Sign, Span, Tone};

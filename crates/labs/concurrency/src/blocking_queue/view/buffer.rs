@@ -13,7 +13,7 @@ use super::layout::{Layout, Row};
 use super::{CONSUMER, PRODUCER};
 use crate::blocking_queue::BlockingQueue;
 use crate::blocking_queue::setup::{Conditions, WhenFull};
-use crate::blocking_queue::state::Buffer;
+use crate::blocking_queue::state::{Activity, Buffer};
 
 /// A stage without its threads and items.
 pub fn stage(frame: &Frame<'_, BlockingQueue>, layout: &Layout, stage: u8) -> Tag {
@@ -26,6 +26,8 @@ pub fn stage(frame: &Frame<'_, BlockingQueue>, layout: &Layout, stage: u8) -> Ta
     let taken = (buffer.ring.count.max(0) as usize).min(row.slots);
     let is_vacant = layout.is_roomy && buffer.holder.is_none();
     let rule = label(row.holder.at, "one thread at a time").colour(Colour::Soft);
+    let can_block = model.when_full == WhenFull::Block
+        || frame.state.all(Activity::Sleep).any(|thread| frame.state.thread(thread).task.puts());
     tag!(g, class: "buffer")
         .child(row.monitor.draw(paint, 12.0))
         .maybe(is_vacant.then(|| tag!(g, class: "vacated").child(rule)))
@@ -34,7 +36,7 @@ pub fn stage(frame: &Frame<'_, BlockingQueue>, layout: &Layout, stage: u8) -> Ta
         .maybe(layout.is_roomy.then(|| level(model, layout, buffer)))
         .children([0, 1].map(|side| column(model.stages, layout, stage, side)))
         .maybe(layout.rows.get(nth + 1).map(|next| onward(row, next)))
-        .child(rooms(model.conditions, layout, row))
+        .child(rooms(model.conditions, can_block, layout, row))
 }
 
 /// The slots behind those that are taken.
@@ -78,7 +80,7 @@ pub fn filled(
     colour: Colour,
 ) -> Tag {
     let words = match capacity {
-        None => format!("{count} queued, no bound"),
+        None => format!("{count} queued"),
         _ if is_closed => format!("Queue closed: {count} left"),
         _ if count < 0 => "Queue was empty".to_owned(),
         _ if count == 0 => "Queue is empty".to_owned(),
@@ -125,8 +127,8 @@ fn onward(row: &Row, next: &Row) -> Tag {
     arrow(way).colour(CONSUMER).dashed().draw()
 }
 
-/// The waiting rooms, one for each condition variable.
-pub fn rooms(conditions: Conditions, layout: &Layout, row: &Row) -> Tag {
+/// The waiting rooms, one for each condition variable. Producers have their own only if a put can block.
+pub fn rooms(conditions: Conditions, can_block: bool, layout: &Layout, row: &Row) -> Tag {
     let canvas = layout.canvas;
     let rooms: &[(&str, &str)] = match conditions {
         Conditions::One => &[("One waiting room for all", "all wait here")],
@@ -150,5 +152,6 @@ pub fn rooms(conditions: Conditions, layout: &Layout, row: &Row) -> Tag {
             .child(title)
             .maybe(layout.is_roomy.then(|| term.note()))
     };
-    tag!(g).children(row.rooms.iter().zip(rooms).map(room))
+    let unused = usize::from(conditions == Conditions::Two && !can_block);
+    tag!(g).children(row.rooms.iter().zip(rooms).skip(unused).map(room))
 }

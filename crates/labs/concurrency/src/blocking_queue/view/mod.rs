@@ -43,7 +43,6 @@ impl View for BlockingQueue {
         ("lock", Colour::Lock),
         ("signal", Colour::Wait),
     ];
-    const POSTER: usize = 4;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)

@@ -49,7 +49,7 @@ pub fn draw(observed: &Observed, canvas: Canvas) -> Tag {
         tag!(g)
             .children([0, 1].map(|side| lock(observed, &layout, side)))
             .child(buffer::free_slots(row, taken))
-            .child(buffer::rooms(Conditions::Two, &layout, row))
+            .child(buffer::rooms(Conditions::Two, true, &layout, row))
     });
     let picture = tag!(g, class: "blocking-queue")
         .child(row.monitor.draw(Fill::Outline.class(Colour::Soft), 12.0))

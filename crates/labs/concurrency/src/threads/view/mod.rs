@@ -46,7 +46,6 @@ impl View for Threads {
         ("t4", Colour::Owner(3)),
         ("t5", Colour::Owner(4)),
     ];
-    const POSTER: usize = 5;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)
@@ -155,8 +154,5 @@ fn after<R>(scene: &'static str, way: &[lab_kit::guide::Go], see: fn(&Picture<'_
     let now = run.playhead().at;
     let frame = kernel::World::frame(run.machine(), now).expect("a run of this lab");
     let callbacks = lab_kit::view::Callbacks::idle();
-    see(&Picture::of(
-        &frame,
-        &Scene { now, width: 920, is_thumb: false, is_still: true, callbacks },
-    ))
+    see(&Picture::of(&frame, &Scene { now, width: 920, is_still: true, callbacks }))
 }

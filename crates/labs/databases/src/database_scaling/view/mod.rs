@@ -1,6 +1,5 @@
 //! The picture: users and router above, and below them the outline of the one table on each machine.
 
-mod costs;
 mod flights;
 mod headline;
 mod machine;
@@ -9,7 +8,6 @@ mod rows;
 mod users;
 
 use super::params::DatabaseScaling;
-use super::story::ONE_POST;
 use kernel::Frame;
 use lab_kit::Lab;
 use lab_kit::view::{Scene, View};
@@ -21,19 +19,14 @@ use yew::Html;
 impl View for DatabaseScaling {
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("Ann", ANN), ("Bob", BOB), ("shard 2", SHARDS[1]), ("shard 3", SHARDS[2])];
-    const POSTER: usize = 6;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let plan = Plan::new(frame, Canvas::of(scene.width));
         draw(frame, &if plan.is_about_one_post() { plan.close_up() } else { plan })
     }
 
-    fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
-        let canvas = Canvas::of(scene.width);
-        match topic {
-            ONE_POST => draw(frame, &Plan::new(frame, canvas).close_up()),
-            _ => costs::draw(canvas).into(),
-        }
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, _: &str) -> Html {
+        draw(frame, &Plan::new(frame, Canvas::of(scene.width)).close_up())
     }
 }
 

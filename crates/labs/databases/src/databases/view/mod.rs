@@ -105,7 +105,6 @@ impl View for Databases {
     const STYLE: &'static str = include_str!("../style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("reads", pages::READ), ("writes", pages::WRITTEN)];
-    const POSTER: usize = 5;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         draw(frame, scene, None)

@@ -32,7 +32,6 @@ impl View for Isolation {
     const STYLE: &'static str = include_str!("../style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
         &[(NAMES[0], COLOURS[0]), (NAMES[1], COLOURS[1]), (NAMES[2], COLOURS[2])];
-    const POSTER: usize = 5;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let Frame { model, state, .. } = *frame;

@@ -1,4 +1,4 @@
-//! The tab *For real*: what `faultline isolation` found on three databases.
+//! *For real*, in *Play*: what `faultline isolation` found on three databases.
 
 use lab_kit::web::real::{PanelContext, commands, screen};
 use lab_kit::web::recorded::{Recording, recorded, row, steps, table, verdict};

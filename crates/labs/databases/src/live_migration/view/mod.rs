@@ -30,7 +30,6 @@ impl View for LiveMigration {
         ("read store", SIDES[1]),
         ("copier", COPIER),
     ];
-    const POSTER: usize = 2;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         draw(frame, scene, None)

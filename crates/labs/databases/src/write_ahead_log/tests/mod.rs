@@ -32,6 +32,7 @@ fn each_preset_breaks_the_laws_that_its_note_is_about() {
     for preset in WriteAheadLog::SPEC.presets {
         let expected: &[&str] = match preset.key {
             "no-log" | "page-before-log" => &[ATOMIC],
+            "no-read-lock" => &[ISOLATED],
             "fsync-later" | "commits-at-risk" => &[DURABLE],
             "lying-disk" | "fsync-error" | "wal-reset" => &[DURABLE, COVERED],
             _ => &[],

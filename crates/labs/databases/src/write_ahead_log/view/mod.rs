@@ -122,7 +122,6 @@ impl View for WriteAheadLog {
     const STYLE: &'static str = include_str!("../style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
         &[(NAMES[0], COLOURS[0]), (NAMES[1], COLOURS[1])];
-    const POSTER: usize = 5;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         Picture::new(frame, scene).draw(true)

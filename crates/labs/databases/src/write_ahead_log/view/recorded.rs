@@ -1,4 +1,4 @@
-//! The tab *For real*: what `faultline power-cut` found on a real SQLite.
+//! *For real*, in *Play*: what `faultline power-cut` found on a real SQLite.
 
 use kernel::decimal::thousands;
 use lab_kit::web::real::{PanelContext, commands, screen};

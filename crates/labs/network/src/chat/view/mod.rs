@@ -45,7 +45,6 @@ impl View for Chat {
         ("Cleo", colour(2)),
         ("Dan", colour(3)),
     ];
-    const POSTER: usize = 4;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)

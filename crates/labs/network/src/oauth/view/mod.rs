@@ -11,7 +11,7 @@ mod tests;
 use super::Login;
 use super::messages::{Node, Person};
 use super::real::REAL;
-use super::story::{CODE_ALONE, PKCE_ALONE};
+use super::story::{CODE_ALONE, THEFT_ALONE};
 use kernel::Frame;
 use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
@@ -26,7 +26,6 @@ impl View for Login {
     const STYLE: &'static str = include_str!("../style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("Alice", colour(Person::Alice)), ("Mallory", colour(Person::Mallory))];
-    const POSTER: usize = 7;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)
@@ -38,7 +37,7 @@ impl View for Login {
 
     fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
         let (lab, canvas) = (frame.model, Canvas::of(scene.width));
-        let rows = rows::of(frame, lab.state && ![CODE_ALONE, PKCE_ALONE].contains(&topic));
+        let rows = rows::of(frame, lab.state && ![CODE_ALONE, THEFT_ALONE].contains(&topic));
         let parties: &[Node] = match topic {
             _ if !lab.is_code_flow() && !lab.has_tokens() => {
                 &[Node::Alice, Node::Photos, Node::Mallory]

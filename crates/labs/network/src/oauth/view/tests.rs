@@ -30,7 +30,6 @@ fn each_stop_shows_the_cause_of_its_result() {
         (4, "Alice’s code is unused ✓"),
         (5, "✕ Mallory’s state is not Alice’s state"),
         (6, "Alice’s code works in any login"),
-        (7, "Mallory’s verifier does not fit Alice’s challenge"),
     ] {
         let texts = texts(&stop(number));
         assert!(texts.iter().any(|text| text == cause), "stop {number}: {texts:?}");

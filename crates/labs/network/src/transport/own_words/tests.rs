@@ -40,7 +40,7 @@ fn the_last_picture_has_the_handshake_and_the_cause_of_a_resend() {
             let run = LAB.scripted("send", actions);
             let (frame, own) = extended::<super::OwnWords>(run.machine()).unwrap();
             let (now, callbacks) = (frame.now, Callbacks::idle());
-            let scene = Scene { now, width, is_thumb: false, is_still: true, callbacks };
+            let scene = Scene { now, width, is_still: true, callbacks };
             format!("{:?}", own.stage(&frame, &scene))
         };
         assert!(!picture(&[]).contains("SYN-ACK"));

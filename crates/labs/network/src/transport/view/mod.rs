@@ -30,7 +30,6 @@ const UDP: Colour = Colour::Owner(2);
 impl View for Transport {
     const STYLE: &'static str = include_str!("../style.css");
     const COLOURS: &'static [(&'static str, Colour)] = &[("TCP", TCP), ("UDP", UDP)];
-    const POSTER: usize = 3;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         Self::topic(frame, scene, "")

@@ -23,7 +23,7 @@ pub const PLAY: Play = Play {
     fault,
     naive: Some(Naive {
         change: "cursor=off&way=websocket",
-        note: "On a page that reopens its WebSocket and only listens.",
+        note: "On a page with a plain WebSocket, which it reopens after a disconnect.",
     }),
     tested: crate::websocket::story::TESTED,
     ..Play::NONE

@@ -41,13 +41,8 @@ fn a_chinese_message_is_shortened_to_its_tile() {
     let (run, _) =
         pressed(entry::<WebSocket>(), "send", &["send:明天下午三点在图书馆门口见面好吗"]);
     let frame = lab_kit::play::frame(run.machine()).unwrap();
-    let scene = Scene {
-        now: frame.now,
-        width: 1_000,
-        is_thumb: false,
-        is_still: true,
-        callbacks: Callbacks::idle(),
-    };
+    let scene =
+        Scene { now: frame.now, width: 1_000, is_still: true, callbacks: Callbacks::idle() };
     let picture = format!("{:?}", super::view::picture(&frame, &scene));
     assert!(picture.contains("明天下午…") || picture.contains("明天下午三…"), "{picture}");
 }

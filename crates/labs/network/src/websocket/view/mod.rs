@@ -40,7 +40,6 @@ impl View for WebSocket {
     ];
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("news", colour(Party::Server)), ("input", colour(Party::Page))];
-    const POSTER: usize = 4;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)

@@ -21,7 +21,7 @@ pub const EXERCISE: Exercise = Exercise {
         "Call node.setTimer(\"resend\", 500). In function timer(node), send all entries again. \
          Set the timer again while the list has entries.",
     ],
-    lab: ("chat", "Chat: lost and duplicate messages"),
+    lab: ("failure-detector", "Gossip and failure detection"),
     opening: include_str!("../../../scripts/broadcast/opening.js"),
     solution: include_str!("../../../scripts/broadcast/solution.js"),
     kinds: &[

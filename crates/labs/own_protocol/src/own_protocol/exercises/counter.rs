@@ -9,7 +9,7 @@ use serde_json::Value;
 pub const EXERCISE: Exercise = Exercise {
     key: "counter",
     title: "Counter",
-    summary: "Count each add once on every server, without waiting for another.",
+    summary: "Build a CRDT that counts each add once, without waiting.",
     task: "A client adds to a counter at any server. That server must count the add and reply at once, without waiting for another. \
         In the end, every server must read the sum of all adds. No value may fall, or exceed that sum. \
         After each step, an observer sends “read” to each server. The network may lose and duplicate messages.",

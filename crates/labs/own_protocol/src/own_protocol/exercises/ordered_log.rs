@@ -22,7 +22,7 @@ pub const EXERCISE: Exercise = Exercise {
         "The leader keeps the greatest length of each follower. \
          A timer resends the entry at that index, until all followers have the whole log.",
     ],
-    lab: ("failover", "Raft: election and failover"),
+    lab: ("chat", "Chat: lost and duplicate messages"),
     opening: include_str!("../../../scripts/ordered-log/opening.js"),
     solution: include_str!("../../../scripts/ordered-log/solution.js"),
     kinds: &[

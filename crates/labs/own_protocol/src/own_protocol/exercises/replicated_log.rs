@@ -11,7 +11,7 @@ pub const EXERCISE: Exercise = Exercise {
     key: "replicated-log",
     title: "Replicated log",
     summary: "Build a linearizable log, with Raft or Paxos.",
-    task: "Clients append values and read the whole log, at any server. The log must be linearizable. \
+    task: "Clients append values and read the whole log, at any server. Make the log linearizable, with Raft or Paxos. \
         Once a reply has shown or confirmed a value, every later read has it, in the same place. Answer every request. \
         Servers may crash and restart. One may be dead from the start. The network may lose messages.",
     hints: &[
@@ -28,7 +28,7 @@ pub const EXERCISE: Exercise = Exercise {
         "Last, the requests. Resend each to the leader, which appends a msg_id once. Reply when that entry is committed. \
          Treat reads the same way, because a leader may not know that it is deposed.",
     ],
-    lab: ("failover", "Raft: election and failover"),
+    lab: ("raft-log", "Raft: log replication"),
     opening: include_str!("../../../scripts/replicated-log/opening.js"),
     solution: include_str!("../../../scripts/replicated-log/solution.js"),
     kinds: &[

@@ -20,7 +20,7 @@ pub const EXERCISE: Exercise = Exercise {
         "Keep the count in node.disk. The function start also runs after a crash, so it must not reset the count.",
         "In start, write node.disk.count ??= 0. In request, use node.disk.count in place of node.state.count.",
     ],
-    lab: ("id-schemes", "UUIDs and other id schemes"),
+    lab: ("snowflake", "Snowflake ids"),
     opening: include_str!("../../../scripts/unique-ids/opening.js"),
     solution: include_str!("../../../scripts/unique-ids/solution.js"),
     kinds: &[Kind {

@@ -72,7 +72,6 @@ impl View for OwnProtocol {
         ("n3", stage::colour(2)),
         ("lost", Colour::Lost),
     ];
-    const POSTER: usize = 2;
     const SPACE_TIME: Option<SpaceTime> = None;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {

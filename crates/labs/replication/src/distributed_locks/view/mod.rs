@@ -25,7 +25,6 @@ impl View for OneSeat {
     const SIGNS: &'static [Sign] = &[signs::TIMER];
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("A", colour_of(Who(0))), ("B", colour_of(Who(1)))];
-    const POSTER: usize = 4;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let Frame { model, state, .. } = *frame;

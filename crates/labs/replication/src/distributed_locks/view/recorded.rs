@@ -1,4 +1,4 @@
-//! The tab *For real*: the seats that `faultline one-seat --real` sold under real Redis locks.
+//! *For real*, in *Play*: the seats that `faultline one-seat --real` sold under real Redis locks.
 
 use super::{colour_of, seats};
 use crate::distributed_locks::messages::Who;

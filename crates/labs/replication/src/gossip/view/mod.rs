@@ -27,7 +27,6 @@ impl View for FailureDetector {
         ("suspicion", Colour::Wait),
         ("dead", Colour::Lost),
     ];
-    const POSTER: usize = 6;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let canvas = Canvas::of(scene.width);

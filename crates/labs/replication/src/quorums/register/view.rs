@@ -117,12 +117,11 @@ impl Picture<'_> {
         };
         let both = |at: &Node| self.replica(*at).draw(Fill::Wash.class(Colour::Ok), 0.0);
         let (r, w, n) = (store.r, store.w, store.n);
-        let (sign, meaning) = if r + w > n { (">", "must") } else { ("≤", "need not") };
-        let rule = match self.canvas.is_wide {
-            true => {
-                format!("R + W {sign} N: {r} + {w} {sign} {n}, so the quorums {meaning} overlap")
-            }
-            false => format!("{r} + {w} {sign} {n} replicas: quorums {meaning} overlap"),
+        // With smaller quorums, the rule would tell the answer of *Fix it*.
+        let rule = match (r + w > n, self.canvas.is_wide) {
+            (true, true) => format!("R + W > N: {r} + {w} > {n}, so the quorums must overlap"),
+            (true, false) => format!("{r} + {w} > {n} replicas: quorums must overlap"),
+            (false, _) => format!("N = {n} replicas"),
         };
         tag!(g, class: "register")
             .child(wash(&written, WRITE))

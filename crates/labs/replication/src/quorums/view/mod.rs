@@ -22,7 +22,6 @@ pub(super) const READ: Colour = Colour::Owner(2);
 impl View for ReplicatedStore {
     const SIGNS: &'static [Sign] = &[Sign { meaning: "repair or handoff is due", ..signs::TIMER }];
     const COLOURS: &'static [(&'static str, Colour)] = &[("W", WRITE), ("R", READ)];
-    const POSTER: usize = 2;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         Self::topic(frame, scene, "")

@@ -121,9 +121,6 @@ pub fn draw(frame: &Frame<'_, ReplicatedStore>, layout: &Layout, area: Rect) -> 
         column.inset(-4.0, -4.0).draw(Fill::Wash.class(Colour::Soft), 9.0)
     };
     let (verdict, colour) = verdict(frame, &quorums, both.as_deref());
-    let ReplicatedStore { r, w, n, .. } = *store;
-    let sign = if r + w > n { ">" } else { "≤" };
-    let sum = format!("R + W {sign} N: {r} + {w} {sign} {n} replicas");
     let verdict = label(area.at(0.5, 0.75), verdict).caption().size(size).bold().colour(colour);
     let verdict = if verdict.width() > area.width { verdict.size(Size::Small) } else { verdict };
     tag!(g, class: "quorums")
@@ -131,7 +128,7 @@ pub fn draw(frame: &Frame<'_, ReplicatedStore>, layout: &Layout, area: Rect) -> 
         .children([0, 1].map(row))
         .children(both.iter().flatten().map(ring))
         .child(verdict)
-        .child(label(area.at(0.5, 0.91), sum))
+        .child(label(area.at(0.5, 0.91), format!("N = {} replicas", store.n)))
 }
 
 /// A quorum: one band over its servers, which narrows to a line where it passes others.

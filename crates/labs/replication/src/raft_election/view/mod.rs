@@ -33,7 +33,6 @@ impl View for Failover {
         &[Sign { meaning: "a heartbeat or a reply", is_rare: false, ..signs::DOT }, signs::CUT];
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("term 1", Colour::Owner(0)), ("term 2", Colour::Owner(1))];
-    const POSTER: usize = 4;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         picture(frame, scene, Names(frame.state.client.get()))
@@ -214,9 +213,9 @@ fn mistake(model: &Failover, layout: &Layout) -> Option<Label> {
         Mistake::OldCopies => ("counts old-term replicas", "old term"),
         Mistake::NoVote => ("leads without votes", "no election"),
     };
-    let text = ["Mistake: ", layout.canvas.pick(words, short)].concat();
+    let text = ["Changed: ", layout.canvas.pick(words, short)].concat();
     let at = Place::new(12.0, layout.rows.y - layout.canvas.pick(26.0, 18.0));
-    Some(label(at, text).start().bold().colour(Colour::Lost))
+    Some(label(at, text).start().bold())
 }
 
 /// The clients, and the answers to their latest writes.

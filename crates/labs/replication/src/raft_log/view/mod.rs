@@ -27,7 +27,6 @@ impl View for RaftLog {
     const STYLE: &'static str = include_str!("style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("term 1", colour_of(1)), ("term 2", colour_of(2)), ("term 3", colour_of(3))];
-    const POSTER: usize = 5;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let Frame { model, state, .. } = *frame;
@@ -215,12 +214,12 @@ fn yours(state: &State, layout: &Layout) -> Option<Tag> {
 fn mistake(model: &RaftLog, layout: &Layout) -> Option<Label> {
     let text = match model.mistake {
         Mistake::None => return None,
-        Mistake::NoCheck => "Mistake: no check of the preceding entry",
-        Mistake::Truncate => "Mistake: every append truncates the log",
-        Mistake::OldTerm => "Mistake: an old term’s copies are counted",
-        Mistake::KeepConflict => "Mistake: a conflicting entry is kept",
-        Mistake::BlindVote => "Mistake: votes without comparing logs",
+        Mistake::NoCheck => "Changed: no check of the preceding entry",
+        Mistake::Truncate => "Changed: every append truncates the log",
+        Mistake::OldTerm => "Changed: an old term’s copies are counted",
+        Mistake::KeepConflict => "Changed: a conflicting entry is kept",
+        Mistake::BlindVote => "Changed: votes without comparing logs",
     };
     let at = Place::new(layout.canvas.pick(12.0, 6.0), layout.canvas.height - LINE / 2.0 - 1.0);
-    Some(label(at, text).start().bold().colour(Colour::Lost))
+    Some(label(at, text).start().bold())
 }

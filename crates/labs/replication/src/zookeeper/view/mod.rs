@@ -28,7 +28,6 @@ impl View for Coordination {
         ("Broker 3", colour_of(3)),
         ("broker 3", colour_of(3)),
     ];
-    const POSTER: usize = 3;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         Self::topic(frame, scene, "")

@@ -26,7 +26,6 @@ impl View for Blog {
     const STYLE: &'static str = include_str!("../style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("shard 1", colour(1)), ("shard 2", colour(2)), ("shard 3", colour(3))];
-    const POSTER: usize = 3;
 
     fn stage(frame: &Frame<'_, Blog>, scene: &Scene) -> Html {
         stage::draw(read::shown(frame), scene)

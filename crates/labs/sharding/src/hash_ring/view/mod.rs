@@ -53,7 +53,6 @@ impl View for HashRing {
     ];
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("s1", colour(1)), ("s2", colour(2)), ("s3", colour(3)), ("s4", colour(4))];
-    const POSTER: usize = 4;
 
     fn stage(frame: &Frame<'_, HashRing>, scene: &Scene) -> Html {
         picture(frame, scene, true)

@@ -120,7 +120,11 @@ impl Caption {
     fn asked(shown: &Shown, key: &Named) -> Caption {
         let name = key.short(Size::Normal, false, 84.0);
         let Some(by) = key.answers else {
-            let note = ["every replica is on a crashed shard: ", &shown.names(&key.list)].concat();
+            let why = match key.list.len() {
+                1 => "its shard has crashed: ",
+                _ => "every replica is on a crashed shard: ",
+            };
+            let note = [why, &shown.names(&key.list)].concat();
             return Caption::new(name, "cannot be read", note, Colour::Lost);
         };
         let head = [&name, " → ", &shown.name(by)].concat();

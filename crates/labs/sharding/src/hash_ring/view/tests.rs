@@ -31,7 +31,7 @@ fn reach(stops: &[Stop]) -> Still {
 
 #[test]
 fn the_captions_say_what_the_story_says() {
-    let heads = ["amy → s3", "9 of 12", "amy → s2", "3 of 12", "40 %", "27 %", "amy → s2"];
+    let heads = ["amy → s3", "9 of 12", "amy → s2", "3 of 12", "40 %", "27 %", "amy"];
     for (nth, head) in (1..).zip(heads) {
         let still = stop(nth);
         assert_eq!(Caption::of(&still, &sample(&still)).head, head, "stop {nth}");

@@ -31,7 +31,6 @@ impl View for IdSchemes {
     const STYLE: &'static str = include_str!("../style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("time", local::TIME), ("writer 1", rows::colour(0)), ("writer 2", rows::colour(1))];
-    const POSTER: usize = 2;
 
     fn stage(frame: &Frame<'_, IdSchemes>, scene: &Scene) -> Html {
         Self::topic(frame, scene, "")

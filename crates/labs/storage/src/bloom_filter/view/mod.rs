@@ -25,7 +25,6 @@ impl View for BloomFilter {
     const STYLE: &'static str = include_str!("style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("false positive", Colour::Wait), ("false positives", Colour::Wait)];
-    const POSTER: usize = 4;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         Self::topic(frame, scene, "")
@@ -33,9 +32,6 @@ impl View for BloomFilter {
 
     fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
         let (model, state, canvas) = (*frame.model, frame.state.clone(), Canvas::of(scene.width));
-        if scene.is_thumb {
-            return picture::draw(&model, &state, "", topic, canvas).into();
-        }
         let (step, topic, act) = (frame.step, topic.to_owned(), scene.callbacks.act.clone());
         html!(<field::Stage {model} {state} {step} {topic} {canvas} {act} />)
     }

@@ -35,7 +35,7 @@ pub fn Tables() -> Html {
     let large = "False positives in %, for large filters. The upper number is from the table of Fan and Cao. The \
                  lower is the usual formula (1 − e^(−kn/m))^k, for m bits, n names and k hashes.";
     let small = "The usual formula is too low for small filters. The exact value is the mean over all seeds, which \
-                 the tab Many runs measures.";
+                 Check measures under “How often? How slow?”.";
     [
         section("The published table", large.to_owned(), Some(published()), CASSANDRA_TABLE),
         section("Small filters", small.to_owned(), Some(exact()), CHRISTENSEN),

@@ -29,7 +29,6 @@ impl View for IndexPages {
     const STYLE: &'static str = concat!(include_str!("style.css"), include_str!("reality.css"));
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("new key", PATH), ("memory", IN_MEMORY), ("buffer pool", IN_MEMORY)];
-    const POSTER: usize = 3;
 
     fn stage(frame: &Frame<'_, IndexPages>, scene: &Scene) -> Html {
         Self::topic(frame, scene, "")

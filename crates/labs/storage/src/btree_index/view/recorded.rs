@@ -1,4 +1,4 @@
-//! The tab *For real*: what `faultline index-bench` measured on two real stores.
+//! *For real*, in *Play*: what `faultline index-bench` measured on two real stores.
 
 use super::{WIDE, reality};
 use crate::btree_index::keys::KeyKind;

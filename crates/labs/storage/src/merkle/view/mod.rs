@@ -24,7 +24,6 @@ const WHOLE_MAX: u32 = 16;
 
 impl View for Merkle {
     const STYLE: &'static str = include_str!("../style.css");
-    const POSTER: usize = 4;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&super::real::REAL)

@@ -23,7 +23,6 @@ impl View for FullTextSearch {
     const STYLE: &'static str = include_str!("style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("Thai", COLOURS[0]), ("soup", COLOURS[1])];
-    const POSTER: usize = 2;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         Self::topic(frame, scene, "")

@@ -42,19 +42,29 @@ impl Bars {
         let text = canvas.pick(beside, Some(Rect::new(36.0, 0.0, whole.width - 36.0, LINE)));
         let (x, y) = canvas.pick((beside.map_or(44.0, |it| it.right()), 0.0), (36.0, LINE));
         let room = whole.width - x;
-        let share = if has_count { room * 0.4 } else { 0.0 };
+        let share = match (has_count, shows_bm25(sight)) {
+            (false, _) => 0.0,
+            (true, true) => room * 0.4,
+            (true, false) => room,
+        };
         let length = |hit: &Hit| hit.bm25.parts.iter().map(|part| part.score.abs()).sum::<f64>();
         Bars {
             whole,
             text,
             count: has_count.then(|| Rect::new(x, y, share - VALUE, height - y)),
-            bm25: Rect::new(x + share, y, room - share - VALUE, height - y),
+            bm25: Rect::new(x + share, y, (room - share - VALUE).max(0.0), height - y),
             most: (
                 hits.iter().map(|hit| hit.count).fold(1, u32::max).into(),
                 hits.iter().map(length).fold(1e-9, f64::max),
             ),
         }
     }
+}
+
+/// *Fix it* asks how to replace the plain count of a run by hand, so that run shows no other ranking.
+fn shows_bm25(sight: &Sight<'_>) -> bool {
+    let settings = &sight.model.settings;
+    !settings.by_hand || settings.ranking != Scoring::Count
 }
 
 pub fn draw(sight: &Sight<'_>) -> Tag {
@@ -111,7 +121,7 @@ fn spare(sight: &Sight<'_>, rest: Rect) -> Option<Tag> {
     let settings = &sight.model.settings;
     // By hand, the chart waits until a text has repeats.
     let is_early = settings.by_hand && sight.state.stuffed().is_none();
-    if rest.height < 100.0 || sight.reply.hits.is_empty() || is_early {
+    if rest.height < 100.0 || sight.reply.hits.is_empty() || is_early || !shows_bm25(sight) {
         return None;
     }
     Some(match PUBLISHED.iter().find(|it| it.is_shown(settings, sight.state)) {
@@ -151,7 +161,7 @@ fn header(sight: &Sight<'_>, bars: &Bars, top: f64, is_by_count: bool) -> Tag {
         .child(tag!(line, class: "hairline", x1: panel.x, x2: panel.right(), y1: top + 4.0, y2: top + 4.0))
         .child(label(at(0.0), "text").start().note())
         .maybe(bars.count.map(|count| title(count.x, "plain count", is_by_count)))
-        .child(title(bars.bm25.x, "BM25", !is_by_count))
+        .maybe(shows_bm25(sight).then(|| title(bars.bm25.x, "BM25", !is_by_count)))
         .maybe(has_room.then_some(hint))
 }
 
@@ -159,13 +169,17 @@ fn header(sight: &Sight<'_>, bars: &Bars, top: f64, is_by_count: bool) -> Tag {
 fn pressable(sight: &Sight<'_>, hit: &Hit, bars: &Bars, at: Place) -> Tag {
     // A row that passes another hides it.
     let ground = Rect { x: 0.0, width: sight.panel().width, ..bars.whole }.draw("search-row", 0.0);
+    let row = glide(at).child(ground).child(hit_row(sight, hit, bars));
+    if !shows_bm25(sight) {
+        return tag!(g).key(hit.id).child(row);
+    }
     let factors = factors(hit);
     let name = format!("Text {}: BM25 {}. {}", hit.id, number(hit.bm25.score), factors.join(". "));
     let button = tag!(g, class: "button", role: "button", tabindex: "0", "aria-label": name)
         .child(bars.whole.inset(-2.0, -2.0).draw("face", 6.0));
     tag!(g)
         .key(hit.id)
-        .child(glide(at).child(ground).child(hit_row(sight, hit, bars)).child(button))
+        .child(row.child(button))
         .child(sight.notes(factors.into_iter().map(|line| (Colour::Ink, line)).collect()))
 }
 
@@ -205,8 +219,8 @@ fn hit_row(sight: &Sight<'_>, hit: &Hit, bars: &Bars) -> Tag {
         .child(entry(hit.id, id, colour, Fill::Solid, false))
         .maybe(bars.text.map(|at| texts::of_hit(sight, hit.id, at)))
         .maybe(count)
-        .child(parts)
-        .child(value(x, number(hit.bm25.score), is_best))
+        .maybe(shows_bm25(sight).then_some(parts))
+        .maybe(shows_bm25(sight).then(|| value(x, number(hit.bm25.score), is_best)))
 }
 
 /// The names of the two factors, and their product for each word, in three lines at most.
@@ -236,7 +250,7 @@ fn notes(sight: &Sight<'_>, hidden: usize) -> Vec<(Colour, String)> {
     let more =
         if hidden > 0 { format!(" ({hidden} of {all} hits not shown)") } else { String::new() };
     let winner = match (properties::disagreement(state), &sight.reply.hits[..]) {
-        (Some((count, bm25)), _) => {
+        (Some((count, bm25)), _) if shows_bm25(sight) => {
             format!("the count prefers text {}, BM25 prefers text {}", count.id, bm25.id)
         }
         (_, []) => "the query finds no text".to_owned(),
@@ -250,7 +264,7 @@ fn notes(sight: &Sight<'_>, hidden: usize) -> Vec<(Colour, String)> {
         .err()
         .map(|why| (Colour::Lost, why.into_owned()));
     let is_sound = loss.is_none() && sight.complaint().is_none();
-    let reasons = if is_sound { reasons(sight) } else { Vec::new() };
+    let reasons = if is_sound && shows_bm25(sight) { reasons(sight) } else { Vec::new() };
     let published = PUBLISHED.iter().filter(|it| it.is_shown(settings, state));
     let published = published
         .map(|it| (Colour::Ok, format!("{}: {}, here: {}", it.name, it.value, it.here(state))));

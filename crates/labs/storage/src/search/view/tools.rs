@@ -15,7 +15,7 @@ pub fn draw() -> Html {
             .child(tag!(h2, id: "own-queries").text("Your own queries"))
             .child(tag!(p, class: "soft").text(
                 "A query has up to four words, with AND, OR, NOT, \"phrases\" and parentheses. What you type \
-                 becomes part of the link. For your own files, open For real.",
+                 becomes part of the link. For your own files, switch to For real, in Play.",
             ));
         tag!(div, class: "search-tools").child(own).child(html!(<Results />)).into()
     })

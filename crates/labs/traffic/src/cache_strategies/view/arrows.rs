@@ -229,7 +229,7 @@ fn numbered(hop: &Hop, progress: &Progress, nth: usize, layout: &Layout, scene: 
             let at = way.at(0.08 + 0.84 * part).0;
             let dot = message_dot(at, 13.0, Fill::Solid, hop.colour);
             let step = tag!(g).child(line.dashed()).child(words).child(dot);
-            let Some(offer) = offer.filter(|_| !scene.is_thumb) else { return step };
+            let Some(offer) = offer else { return step };
             let name = ["Let this step arrive now: ", &hop.words].concat();
             let button =
                 tag!(g, class: "travelling", role: "button", "aria-label": name, tabindex: "0");

@@ -24,7 +24,6 @@ use yew::Html;
 impl View for CacheStrategies {
     const STYLE: &'static str = include_str!("../style.css");
     const COLOURS: &'static [(&'static str, Colour)] = &[("reader", READER), ("writer", WRITER)];
-    const POSTER: usize = 2;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let (canvas, settings) = (Canvas::of(scene.width), &frame.model.settings);

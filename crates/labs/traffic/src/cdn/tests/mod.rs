@@ -170,18 +170,11 @@ fn frankfurt(preset: &str, params: Params, after_ms: u64) -> f64 {
     (0..SEEDS).map(percent).sum::<f64>() / SEEDS as f64
 }
 
-/// What “Try this” says of two runs, in these words.
-fn assert_told(words: &str) {
-    let told = LAB.entry().guide.tries.iter().any(|stop| stop.say.contains(words));
-    assert!(told, "“Try this” says something else than: {words}");
-}
-
 /// The scan begins 1.2 s into the preset and takes half a second.
 #[test]
 fn a_scan_throws_out_of_lru_what_s3_fifo_keeps() {
     let [lru, s3_fifo] = [0, 3].map(|policy| frankfurt("scan", &[("eviction", policy)], 1_700));
     assert!(s3_fifo > lru + 8.0, "{s3_fifo} {lru}");
-    assert_told(&format!("{lru:.0} % under LRU and {s3_fifo:.0} % under S3-FIFO"));
 }
 
 /// The machine stops 1.2 s into the preset.
@@ -189,7 +182,6 @@ fn a_scan_throws_out_of_lru_what_s3_fifo_keeps() {
 fn a_machine_that_stops_costs_a_ring_less_than_modulo() {
     let [ring, modulo] = [0, 1].map(|by| frankfurt("modulo", &[("placement", by)], 1_250));
     assert!(ring > modulo + 5.0, "{ring} {modulo}");
-    assert_told(&format!("{modulo:.0} % by modulo and {ring:.0} % on the ring"));
 }
 
 /// Edges, machines, links and the origin fail and come back, while something is published and purged

@@ -42,7 +42,6 @@ impl View for Cdn {
         ("miss", Colour::Wait),
         ("misses", Colour::Wait),
     ];
-    const POSTER: usize = 1;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)

@@ -36,7 +36,6 @@ impl View for ConsumerGroups {
         (GroupId::Billing.name(), colour(GroupId::Billing)),
         (GroupId::Audit.name(), colour(GroupId::Audit)),
     ];
-    const POSTER: usize = 4;
 
     fn stage(frame: &Frame<'_>, scene: &Scene) -> Html {
         let layout = Layout::new(Canvas::of(scene.width), frame.state);

@@ -24,7 +24,6 @@ use yew::Html;
 impl View for LoadBalancing {
     const STYLE: &'static str = include_str!("../style.css");
     const SIGNS: &'static [Sign] = &[signs::DOT, signs::TIMER];
-    const POSTER: usize = 2;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let (canvas, summary) = (Canvas::of(scene.width), frame.model.summary(frame.state));

@@ -57,11 +57,10 @@ fn database(it: &Database<'_>, layout: &Layout, rect: Rect, tiles: &mut Tiles) -
         true => "Database",
         false => layout.canvas.pick("Database: charges in their order", "Database: charges"),
     };
-    let ids = it.has_ids.map(|has_ids| {
-        let (ids, tone) =
-            if has_ids { ("stores each id", Colour::Ok) } else { ("stores no ids", Colour::Lost) };
+    let ids = it.shows_ids.then(|| {
         let down = if rect.height > rect.width { 18.0 } else { 0.0 };
-        label(Place::new(rect.right() - 7.0, top.y + down), ids).end().size(size).colour(tone)
+        let at = Place::new(rect.right() - 7.0, top.y + down);
+        label(at, "stores each id").end().size(size).colour(Colour::Ok)
     });
     let frame = tag!(g)
         .child(rect.draw(Fill::Outline.class(Colour::Soft), 6.0))

@@ -48,8 +48,8 @@ pub struct Database<'a> {
     pub ledger: &'a Ledger,
     /// The number of keys in use.
     pub keys: u8,
-    /// Whether it stores a message's id with the charge, where that matters.
-    pub has_ids: Option<bool>,
+    /// Whether a label says that it stores a message's id with the charge.
+    pub shows_ids: bool,
     /// Whether the dead-letter queue is needed.
     pub has_dead_letters: bool,
 }

@@ -208,7 +208,7 @@ impl Panel {
             database: Some(Database {
                 ledger: &shared.ledger,
                 keys: KEYS.len() as u8,
-                has_ids: Some(true),
+                shows_ids: true,
                 has_dead_letters: shared.ledger.dead > 0,
             }),
         };

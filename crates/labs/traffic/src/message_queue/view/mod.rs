@@ -24,7 +24,6 @@ const LINGER: Span = Span::millis(1_500);
 impl View for MessageQueue {
     const COLOURS: &'static [(&'static str, Colour)] =
         &[(KEYS[0], COLOURS[0]), (KEYS[1], COLOURS[1]), (KEYS[2], COLOURS[2])];
-    const POSTER: usize = 2;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         draw(frame, &Layout::new(Canvas::of(scene.width))).into()
@@ -67,8 +66,7 @@ fn draw(frame: &Frame<'_, MessageQueue>, layout: &Layout) -> Tag {
         database: (!has_deadline).then_some(Database {
             ledger: &totals.ledger,
             keys: model.keys,
-            has_ids: (!layout.is_small || !has_ids || model.work > model.timeout)
-                .then_some(has_ids),
+            shows_ids: has_ids && (!layout.is_small || model.work > model.timeout),
             has_dead_letters: totals.ledger.dead > 0
                 || has_poison && model.receive_limit().is_some(),
         }),

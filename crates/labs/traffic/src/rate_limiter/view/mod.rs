@@ -26,7 +26,6 @@ impl View for RateLimiter {
     const STYLE: &'static str = include_str!("style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("refused", Colour::Lost), ("wait", Colour::Wait)];
-    const POSTER: usize = 5;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let canvas = Canvas::of(scene.width);

@@ -1,6 +1,5 @@
 //! A scenario for each rule, the lesson's numbers, and the laws beside an independent judge.
 
-use crate::retries::Breaker;
 use crate::retry_storm::messages::{Attempt, Fact};
 use crate::retry_storm::params::{LONG_QUEUE, Mitigation};
 use crate::retry_storm::properties::{AWAITED, BUDGETED, IN_TIME, OPEN, concerns};
@@ -8,7 +7,6 @@ use crate::retry_storm::study::{self, LOADS, MITIGATION_LOADS, RETRIES};
 use crate::retry_storm::{RetryStorm, history::History};
 use kernel::{Recipe, Run, Time, UserAction, World, rng};
 use lab_kit::guide::Go::{Do, Rest, Said};
-use lab_kit::guide::Stop;
 use lab_kit::testing::{Driver, broken, times};
 
 const LAB: Driver<RetryStorm> = Driver::NEW;
@@ -262,10 +260,4 @@ fn is_all_waste_explained(model: &RetryStorm, log: &[(Time, Fact)]) -> bool {
             _ => false,
         })
     })
-}
-
-#[test]
-fn the_story_rests_while_the_breaker_is_open() {
-    let (run, _) = Stop::reach(LAB.entry(), &LAB.entry().guide.story[..6]).unwrap();
-    assert!(matches!(LAB.state(&run).tripped(), Some(Breaker::Open { .. })));
 }

@@ -11,7 +11,6 @@ mod remark;
 mod studies;
 
 use super::params::RetryStorm;
-use super::story::LIMIT;
 use kernel::Frame;
 use lab_kit::Lab;
 use lab_kit::view::{Scene, View};
@@ -29,7 +28,6 @@ impl View for RetryStorm {
     const STYLE: &'static str = include_str!("../style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("requests", FIRST), ("retries", RETRY), ("nobody waits", Colour::Lost)];
-    const POSTER: usize = 3;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let canvas = Canvas::of(scene.width);
@@ -54,13 +52,13 @@ impl View for RetryStorm {
             .into()
     }
 
-    fn topic(_: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
-        let canvas = Canvas::of(scene.width);
-        if topic == LIMIT { studies::limit(canvas) } else { studies::mitigations(canvas) }.into()
+    fn topic(_: &Frame<'_, Self>, scene: &Scene, _: &str) -> Html {
+        studies::limit(Canvas::of(scene.width)).into()
     }
 
-    fn below(_: &Frame<'_, Self>, scene: &Scene) -> Option<Html> {
-        Some(yew::html!(<Studies canvas={Canvas::of(scene.width)} />))
+    fn below(frame: &Frame<'_, Self>, scene: &Scene) -> Option<Html> {
+        // Below a run by hand, the comparison of the fixes would answer *Fix it*.
+        (frame.model.load > 0).then(|| yew::html!(<Studies canvas={Canvas::of(scene.width)} />))
     }
 }
 

@@ -111,7 +111,7 @@ pub fn limit(canvas: Canvas) -> Tag {
 }
 
 /// The answers of each second under each mitigation, at two loads.
-pub fn mitigations(canvas: Canvas) -> Tag {
+fn mitigations(canvas: Canvas) -> Tag {
     let table =
         canvas.pick(Rect::new(14.0, 84.0, 676.0, 430.0), Rect::new(4.0, 56.0, 332.0, 362.0));
     let (size, names) = (canvas.pick(Size::Normal, Size::Small), canvas.pick(186.0, 0.0));

@@ -219,6 +219,20 @@ impl Lane {
 mod tests {
     use super::*;
     use crate::shop::view::tests::{first, one_order};
+    use lab_kit::guide::{Go, Look, Stop};
+
+    /// All coordinators crash after the votes.
+    const CRASH: &[Go] = &[
+        Go::From(
+            "services=3&order-every=0&refusals=0&back-after=0&patience=0&seed=3&cues=Sorder%20ramen",
+        ),
+        Go::Said("3PC: Delivery*votes yes"),
+        Go::Do("crash 0"),
+        Go::Said("3PC*has aborted"),
+        Go::Said("3PC*has aborted"),
+        Go::Said("3PC*has aborted"),
+        Go::Said("2PC*is in doubt"),
+    ];
 
     #[test]
     fn without_a_rider_only_the_saga_takes_the_dish() {
@@ -237,9 +251,7 @@ mod tests {
     #[test]
     fn what_holds_now_is_shown_after_its_facts_are_forgotten() {
         let entry = lab_kit::testing::entry::<CommitRace>();
-        let (mut run, _) =
-            lab_kit::guide::Stop::reach(entry, &crate::commit_protocols::story::TRIES[..1])
-                .unwrap();
+        let (mut run, _) = Stop::reach(entry, &[Stop::new(CRASH, Look::Stage, "")]).unwrap();
         run.advance(Time::from_micros(2_000_000), u64::MAX);
         let frame = kernel::World::<CommitRace>::frame(run.machine(), run.machine().now()).unwrap();
         let forgetful = Frame { recent: &Default::default(), ..frame };

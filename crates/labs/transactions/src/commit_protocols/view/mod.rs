@@ -20,7 +20,6 @@ impl View for CommitRace {
         ("in doubt", Colour::Wait),
         ("half done", Colour::Lost),
     ];
-    const POSTER: usize = 5;
 
     fn stage(frame: &Frame<'_, CommitRace>, scene: &Scene) -> Html {
         let canvas = Canvas::of(scene.width);

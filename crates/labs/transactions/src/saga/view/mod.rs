@@ -17,7 +17,6 @@ impl View for Saga {
     const STYLE: &'static str = view::STYLE;
     const SIGNS: &'static [Sign] = &[signs::TIMER];
     const COLOURS: &'static [(&'static str, Colour)] = &[("compensation", Colour::Wait)];
-    const POSTER: usize = 4;
 
     fn stage(frame: &Frame<'_, Saga>, scene: &Scene) -> Html {
         let source = Source::alone(frame, frame.model.summary(frame.state));

@@ -59,7 +59,7 @@ fn reason(picture: &Picture<'_>) -> (String, Colour) {
         Some(RmState::Committed) => ("Committed too early: only", Colour::Lost),
         Some(_) => ("Decided to abort:", Colour::Lost),
         None if has_all => ("May commit:", Colour::Ink),
-        None if spec.is_guarded => ("May not commit yet:", Colour::Soft),
+        None if spec.is_guarded => ("So far:", Colour::Soft),
         None => ("Does not wait for all:", Colour::Soft),
     };
     (format!("{words} {heard} of {} votes received", spec.managers), colour)

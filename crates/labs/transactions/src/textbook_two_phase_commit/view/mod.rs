@@ -39,7 +39,6 @@ impl View for TextbookTwoPhaseCommit {
         ("aborts", Colour::Lost),
         ("aborted", Colour::Lost),
     ];
-    const POSTER: usize = 3;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let (canvas, spec) = (Canvas::of(scene.width), frame.model.spec);

@@ -286,7 +286,6 @@ fn stage(
     let scene = Scene {
         now: Time::ZERO,
         width: context.width,
-        is_thumb: false,
         is_still: context.is_still,
         callbacks: Callbacks {
             act: on.reform(PanelAction::Act),

@@ -1,4 +1,4 @@
-//! The questions of *Check* and *Many runs*.
+//! The questions of *Check*.
 
 pub mod formulas;
 mod operations;
@@ -10,7 +10,7 @@ use kernel::sweep::Length;
 use lab_kit::question::Measure::Metric;
 use lab_kit::question::{CheckQuestion, Curve, Failures, Fix, ManyQuestion, Quantity, Questions};
 
-pub const QUESTIONS: Questions = Questions::new(CHECK, MANY).with_proof("failover");
+pub const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
 const BUDGETS: &str = "requests=2&faults=1";
 

@@ -1,6 +1,6 @@
-//! The sentences of the guide are true of their runs.
+//! The sentences of the story and the presets are true of their runs.
 
-use super::{STORY, TRIES};
+use super::{STORY, secs};
 use crate::architecture::components::Component;
 use crate::architecture::gauges::{Gauges, Point};
 use crate::architecture::params::{Architecture, Design, Fault};
@@ -15,9 +15,11 @@ fn reach(stop: &Stop) -> Run {
     Stop::reach(LAB.entry(), &[*stop]).expect(stop.say).0
 }
 
-/// The run at the thing to try whose scene has this text.
-fn tried(text: &str) -> Run {
-    reach(TRIES.iter().find(|it| it.scene().is_some_and(|it| it.contains(text))).expect(text))
+/// The run of a scene at its first step after so many seconds.
+fn played<const SECS: u64>(scene: &str) -> Run {
+    let mut run = LAB.entry().run(scene).expect(scene);
+    while !secs::<SECS>(run.machine()) && run.step() {}
+    run
 }
 
 fn design(stop: &Stop) -> Design {
@@ -137,7 +139,7 @@ fn the_last_design_still_has_three_single_points_of_failure() {
 
 #[test]
 fn divided_servers_answer_more_slowly() {
-    let p50 = |scene| gauges(&tried(scene)).reading.latencies.percentile(50).expect(scene);
+    let p50 = |scene| gauges(&played::<5>(scene)).reading.latencies.percentile(50).expect(scene);
     assert!(p50("microservices") > p50("monolith"));
     assert!(p50("more-machines") > p50("larger-machine"));
 }
@@ -145,7 +147,7 @@ fn divided_servers_answer_more_slowly() {
 #[test]
 fn eight_servers_survive_a_death_and_one_does_not() {
     for (scene, share) in [("larger-machine", 100.0), ("more-machines", 0.0)] {
-        let mut run = tried(scene);
+        let mut run = played::<5>(scene);
         run.take(UserAction::Say("kill server 1".into())).expect(scene);
         run.advance(Time::ZERO + Span::secs(12), u64::MAX);
         assert_eq!(failing(&run), share, "{scene}");
@@ -154,18 +156,18 @@ fn eight_servers_survive_a_death_and_one_does_not() {
 
 #[test]
 fn the_autoscaler_needs_two_steps_and_over_half_a_minute() {
-    let run = tried("autoscaling");
+    let run = played::<50>("autoscaling");
     assert_eq!((times(&run, "the autoscaler goes").len(), failing(&run)), (2, 0.0));
     assert!(bad_windows(&run).len() > 60);
 }
 
 #[test]
 fn a_dead_cache_and_a_retry_storm_fail_all_requests() {
-    for (scene, component) in
-        [("cache-dies", Component::Database), ("retry-storm", Component::Server)]
-    {
-        let run = tried(scene);
-        assert_eq!((gauges(&run).overloaded, failing(&run)), (Some(component), 100.0), "{scene}");
+    for (run, component) in [
+        (played::<20>("cache-dies"), Component::Database),
+        (played::<15>("retry-storm"), Component::Server),
+    ] {
+        assert_eq!((gauges(&run).overloaded, failing(&run)), (Some(component), 100.0));
     }
     assert_eq!(failing(&LAB.played(LAB.recipe("retry-storm&cure=budget"), 25)), 0.0);
 }
@@ -173,8 +175,8 @@ fn a_dead_cache_and_a_retry_storm_fail_all_requests() {
 #[test]
 fn the_cache_stays_empty_unless_a_rate_limit_protects_the_database() {
     let hits = |run: &Run| LAB.look(run, |design, state| state.hit_ratio(design)).unwrap();
-    assert_eq!(hits(&tried("cache-dies")), 0.0);
-    let mut run = tried("limit=350");
+    assert_eq!(hits(&played::<20>("cache-dies")), 0.0);
+    let mut run = played::<20>("cache-refills");
     let ratios = [20, 27, 34].map(|seconds| {
         run.advance(Time::ZERO + Span::secs(seconds), u64::MAX);
         hits(&run)
@@ -186,7 +188,10 @@ fn the_cache_stays_empty_unless_a_rate_limit_protects_the_database() {
 
 #[test]
 fn with_a_spare_for_each_component_requests_fail_only_until_a_failover() {
-    let run = tried("fault=each");
+    let run = played::<24>(
+        "seed=1&fault=each&outage=4&balancers=2&servers=4&replicas=1&database-cores=8&queues=2&job=10&\
+         replication=synchronous&failover=2&warm-up=fills",
+    );
     assert_eq!(times(&run, "dies").len(), 5);
     assert!(broken(&run).is_empty());
     // A machine dies after 6 windows, and then after every 8. A standby needs 3, and a replica 7.

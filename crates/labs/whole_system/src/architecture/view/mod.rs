@@ -32,7 +32,6 @@ use yew::Html;
 
 impl View for Architecture {
     const STYLE: &'static str = include_str!("../style.css");
-    const POSTER: usize = 5;
     const COLOURS: &'static [(&'static str, Colour)] = &[
         ("CDN", places::colour(Component::Cdn)),
         ("servers", places::colour(Component::Server)),
