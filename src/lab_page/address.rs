@@ -1,6 +1,7 @@
 //! The address always is the link to what is seen.
 
 use super::LabPage;
+use crate::quiz::Round;
 use crate::session::Session;
 use crate::shell::route::{QUESTION, Route, with_task};
 use crate::shell::{browser, progress};
@@ -202,7 +203,9 @@ impl LabPage {
     pub(super) fn write_address(&mut self) {
         self.address.write(self.seen_at_rest(), self.show.tab);
         let fragment = browser::fragment();
-        if matches!(Route::read(&fragment), Route::Lab { embed: None, .. }) {
+        if matches!(Route::read(&fragment), Route::Lab { embed: None, .. })
+            && Round::in_lab(self.address.slug).is_none()
+        {
             progress::note_latest(&fragment);
         }
     }

@@ -72,6 +72,12 @@ impl Fixing {
         self.reports.iter().find(|(other, _)| other == params).map(|(_, report)| report)
     }
 
+    /// Whether a verdict has spoken against the choice of the run.
+    pub fn is_refuted(&self) -> bool {
+        self.chosen.is_some()
+            && self.report_on(&self.params).is_some_and(|it| !it.standing.is_sound())
+    }
+
     /// The verdict that is shown.
     pub fn report(&self) -> Option<&Rc<Report>> {
         self.report_on(&self.params).filter(|_| self.is_asked)

@@ -18,7 +18,7 @@ impl LabPage {
     pub(super) fn lesson(&self, ctx: &Context<Self>) -> Option<Tag> {
         let text = || self.still(Part::Lesson(ctx.props().lab));
         (self.show.tab == Tab::Learn).then(|| {
-            tag!(section, id: lesson::ID, "aria-label": "Lesson", tabindex: "-1")
+            tag!(section, id: lesson::ID, "aria-label": "Lesson", tabindex: "-1", "data-done": self.guide.progress.is_complete())
                 .maybe(self.show.has_lesson.then(text))
         })
     }

@@ -4,7 +4,7 @@
 use super::{LabPage, PageMsg};
 use crate::place::Place;
 use crate::quiz::{self, Round};
-use crate::session::Msg;
+use crate::session::{Msg, Session};
 use crate::shell::browser;
 use crate::shell::route::Route;
 use crate::tabs::code::{self, has_code};
@@ -62,7 +62,11 @@ impl LabPage {
         let round = Round::in_lab(ctx.props().lab.card.slug);
         match round.as_ref().and_then(Round::opened) {
             Some(quiz::TURN) => lesson::open_at(Some(Wanted::Exercise)),
-            Some(quiz::FIX) => self.apply(ctx, Msg::Break),
+            Some(quiz::FIX) => {
+                self.apply(ctx, Msg::Break);
+                self.session.iter_mut().for_each(Session::skip_to_outcome);
+                self.renew(ctx);
+            }
             _ => {}
         }
     }

@@ -81,7 +81,7 @@ impl LabPage {
             _ if taken[Step::Prove as usize] => return None,
             None if !taken[Step::Use as usize] => Step::Use,
             None if !fixing.is_asked => Step::Break,
-            _ if fixing.chosen.is_none() && !fixing.is_asked => Step::Fix,
+            _ if (fixing.chosen.is_none() || fixing.is_refuted()) && !fixing.is_asked => Step::Fix,
             _ => Step::Prove,
         })
     }
@@ -278,8 +278,9 @@ impl LabPage {
         let has_survived =
             incident.is_some_and(|it| !it.is_harmful) && fixing.report_on(&fixing.params).is_none();
         // One run proves nothing, so it gets no green.
-        let tone =
-            reading.outcome.as_ref().and_then(|it| tone_of(it.tone)).filter(|_| !has_survived);
+        let is_luck =
+            has_survived || fixing.is_refuted() && incident.is_some_and(|it| !it.is_harmful);
+        let tone = reading.outcome.as_ref().and_then(|it| tone_of(it.tone)).filter(|_| !is_luck);
         let version = lab.play.naive.filter(|_| {
             incident.is_some() && fixing.chosen.is_none() && lab.is_naive(&reading.params)
         });
