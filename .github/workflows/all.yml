@@ -35,7 +35,7 @@ jobs:
           - job: lints
             stages: tidy fmt javascript workflows notices licences advisories clippy clippy-wasm32 doc outside
           - job: native
-            stages: compile unit searches loom views examples servers
+            stages: compile unit searches loom views examples new-lab servers
           - job: page
             stages: browser first-labs firefox pure-wasm run trunk
           - job: site

@@ -36,14 +36,16 @@ fn notices(session: &Session) -> String {
 #[test]
 fn a_changed_parameter_replays_the_presses_after_a_fault_too() {
     let mut session = open("write-ahead-log");
+    press(&mut session, &["log=on"]);
     let sentence = press(&mut session, &["ann-pays:30", "ann-pays:20", "break", "ann-pays:5"]);
     let link = session.link();
     assert!(press(&mut session, &["log=off"]).contains('5'));
-    assert!(
-        notices(&session).contains("“Pull the plug during a transfer of 20”"),
-        "{}",
-        notices(&session)
+    let incident = session.incident().unwrap();
+    assert_eq!(
+        (&*incident.fault, incident.is_harmful),
+        ("Pull the plug during a transfer of 20", true)
     );
+    assert_eq!(notices(&session), "");
     assert!(!session.reading().violated.is_empty());
     assert_eq!((press(&mut session, &["log=on"]), session.link()), (sentence, link));
 }

@@ -101,11 +101,9 @@ mod tests {
                 assert!(body.contains(&format!("<h2>{}</h2>", section.value)), "{}", lab.card.slug);
             }
             let stills = page["stills"].as_object().unwrap();
-            assert!(
-                !stills.is_empty() && !body.contains("<pre role=\"alert\""),
-                "{}",
-                lab.card.slug
-            );
+            // A lab whose system is the user's own text has no figure.
+            assert_eq!(stills.is_empty(), lab.input.document.is_some(), "{}", lab.card.slug);
+            assert!(!body.contains("<pre role=\"alert\""), "{}", lab.card.slug);
             for (name, still) in stills {
                 assert!(body.contains(&format!("data-still=\"stills/{name}.html\"")), "{name}");
                 assert!(still.as_str().unwrap().matches("<svg").count() >= 2, "{name}");
