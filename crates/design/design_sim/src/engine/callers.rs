@@ -71,7 +71,7 @@ impl Engine<'_> {
         }
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn start_try(&mut self, id: WaitId, at: OpId) {
         self.launch(id, 0);
         let op = self.plan.op(at);
@@ -81,7 +81,7 @@ impl Engine<'_> {
         self.set_deadline(id, at);
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn set_deadline(&mut self, id: WaitId, at: OpId) {
         let op = self.plan.op(at);
         let timeout = self.system.controls.0.of(at).timeout.or(op.timeout);
@@ -101,7 +101,7 @@ impl Engine<'_> {
     }
 
     /// Sends a try or its hedge.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn launch(&mut self, id: WaitId, nth: usize) {
         let Wait { op, key, mut item, tried, parent, ref batch, .. } = self.system.waits[id];
         let (plan, lane, batch) = (self.plan, batch.lead(), batch.clone());
@@ -162,7 +162,7 @@ impl Engine<'_> {
         self.schedule_event(hop + rest, Event::Arrive(call, op));
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn open_call(
         &mut self,
         op: OpId,
@@ -225,7 +225,7 @@ impl Engine<'_> {
     }
 
     /// A reply reaches its caller.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn receive(&mut self, id: CallId) {
         debug_assert_eq!(self.system.calls[id].phase, Phase::Replying, "a reply arrives once");
         if self.is_parted(id) {

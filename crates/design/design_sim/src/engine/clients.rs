@@ -167,7 +167,7 @@ impl Engine<'_> {
     }
 
     /// Something has stopped working for these requests.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn release(&mut self, batch: &Batch) {
         match batch {
             Batch::None => {}

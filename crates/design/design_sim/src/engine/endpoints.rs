@@ -60,7 +60,7 @@ impl Engine<'_> {
     }
 
     /// Tells the balancer how many calls a machine has.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn count_open(&mut self, machine: MachineId) {
         let threads = &self.system.machine(machine).threads;
         let open = (threads.serving.len() + threads.waiting.len()) as u32;
@@ -153,7 +153,7 @@ impl Engine<'_> {
         }
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     fn start_repetitions(&mut self, id: CallId, nth: usize, at: OpId) {
         let count = self.repetitions(at, &self.system.calls[id].batch);
         let (call, first) = (&mut self.system.calls[id], count.min(self.plan.op(at).at_once));
@@ -178,7 +178,7 @@ impl Engine<'_> {
     }
 
     /// Opens a step that an endpoint's own machine takes.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn open_local(&mut self, id: CallId, op: OpId) -> CallId {
         let call = &mut self.system.calls[id];
         call.open += 1;
@@ -212,7 +212,7 @@ impl Engine<'_> {
         self.plan.source(self.system.observer.requests[batch.lead()].flow).is_celebrity
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     fn start_item(&mut self, id: CallId, at: OpId, item: u32) {
         let (op, batch) = (self.plan.op(at), self.system.calls[id].batch.clone());
         let request = &self.system.observer.requests[batch.lead()];

@@ -58,7 +58,7 @@ impl EventQueue {
     }
 
     /// Adds an event that comes one hop from now.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub fn push_hop(&mut self, due: u64, event: Event) {
         match self.hops.back() {
             Some(last) if precedes(&(due, event), last) => self.push(due, event),

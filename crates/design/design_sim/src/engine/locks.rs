@@ -28,7 +28,7 @@ impl Engine<'_> {
     }
 
     /// The lock that a call needs now.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn lock_key(&self, call: &Call) -> Option<LockKey> {
         let op = self.plan.op(call.op);
         match op.action {
@@ -123,7 +123,7 @@ impl Engine<'_> {
     }
 
     /// Gives back the locks that a call has for itself.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn unlock(&mut self, id: CallId) {
         if let Some(key) = self.lock_key(&self.system.calls[id]) {
             self.hand_on(key, id);

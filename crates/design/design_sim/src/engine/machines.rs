@@ -59,7 +59,7 @@ impl Engine<'_> {
     }
 
     /// Begins a call that runs no endpoint.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn serve(&mut self, id: CallId) {
         let site = self.plan.site(self.plan.op(self.system.calls[id].op).component);
         if site.kind.is_managed() {
@@ -110,7 +110,7 @@ impl Engine<'_> {
     }
 
     /// Schedules the end of a call's work, which takes longer on a slow machine.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     fn end_work_after(&mut self, id: CallId, time: u64) {
         let call = &mut self.system.calls[id];
         let (op, slowdown) = (call.op, self.system.machines[usize::from(call.machine)].slowdown.0);
@@ -160,7 +160,7 @@ impl Engine<'_> {
         admission != Admission::Refused
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn count_busy(&mut self, machine: MachineId) {
         let own = self.system.machine_mut(machine);
         if self.plan.has_autoscaler {
@@ -185,7 +185,7 @@ impl Engine<'_> {
         true
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     fn start_work(&mut self, id: CallId) {
         if self.drops_work(id) {
             return self.end_work_after(id, 0);
@@ -212,7 +212,7 @@ impl Engine<'_> {
         self.end_work_after(id, time);
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     fn varied(&mut self, mean: u64, spread: Spread) -> u64 {
         match (spread, self.calendar()) {
             (Spread::Normal(deviation), Some(calendar)) => {
@@ -224,7 +224,7 @@ impl Engine<'_> {
     }
 
     /// The number of records that a call touches, with its outbox.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn weight(&self, call: &Call) -> u32 {
         let op = self.plan.op(call.op);
         match op.action {
@@ -258,7 +258,7 @@ impl Engine<'_> {
     }
 
     /// A call's work ends, or its replicas have its write.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn done(&mut self, id: CallId) {
         let call = &mut self.system.calls[id];
         let Call { machine, phase, op, outcome, .. } = *call;

@@ -36,7 +36,7 @@ fn shard(site: &Site, op: &Op, key: u32, item: u32) -> u16 {
 }
 
 impl Engine<'_> {
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub(super) fn route(&mut self, at: OpId, key: u32, item: u32, route: Route) -> MachineId {
         let op = self.plan.op(at);
         let site = self.plan.site(op.component);

@@ -112,7 +112,7 @@ impl OpTally {
         self.sent.saturating_sub(self.barred)
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub fn add(&mut self, other: &OpTally) {
         self.sent += other.sent;
         self.ended += other.ended;
@@ -178,7 +178,7 @@ impl Tally {
     }
 
     /// The sums of the ops that `which` picks. Inlined, it adds up only those that its caller reads.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub fn of_ops(&self, which: impl Fn(OpId) -> bool) -> OpTally {
         let mut all = OpTally::default();
         for (_, op) in (0..).zip(&self.ops).filter(|(op, _)| which(*op)) {

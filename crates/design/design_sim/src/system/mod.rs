@@ -365,7 +365,7 @@ impl System {
     }
 
     /// The balancer of a service's machine, and the machine's number there. No balancer knows an unused reserve.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub fn balancer(&mut self, plan: &Plan, machine: MachineId) -> Option<(&mut Balancer, usize)> {
         let (component, region) = (plan.owner(machine), plan.region(machine));
         let known =

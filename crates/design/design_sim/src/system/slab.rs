@@ -53,7 +53,7 @@ impl<T> Slab<T> {
     }
 
     /// The same, but it skips so many slots of its lane.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub fn insert_from(&mut self, lane: u32, slot: u8, make: impl FnOnce() -> T) -> u32 {
         let reused = self.free.as_mut().and_then(Vec::pop);
         let id = reused.unwrap_or_else(|| self.vacancy(lane, slot));
@@ -80,7 +80,7 @@ impl<T> Slab<T> {
         id
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     pub fn remove(&mut self, id: u32) -> T {
         let thing = self.slots[id as usize].take().expect("a number is removed once");
         self.recycle(id);
@@ -141,14 +141,14 @@ impl<T> Slab<T> {
 impl<T> Index<u32> for Slab<T> {
     type Output = T;
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     fn index(&self, id: u32) -> &T {
         self.slots[id as usize].as_ref().expect("a number is not used after its removal")
     }
 }
 
 impl<T> IndexMut<u32> for Slab<T> {
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[inline(always)]
     fn index_mut(&mut self, id: u32) -> &mut T {
         self.slots[id as usize].as_mut().expect("a number is not used after its removal")
     }

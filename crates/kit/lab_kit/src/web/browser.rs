@@ -6,8 +6,9 @@ use web_sys::{KeyboardEvent, Storage};
 
 /// Milliseconds since the page was opened.
 pub fn now_ms() -> f64 {
-    let performance = web_sys::window().and_then(|window| window.performance());
-    performance.map_or(0.0, |performance| performance.now())
+    // A simulation asks after each slice, and finding the clock costs more than reading it.
+    thread_local!(static CLOCK: Option<web_sys::Performance> = web_sys::window().and_then(|window| window.performance()));
+    CLOCK.with(|clock| clock.as_ref().map_or(0.0, web_sys::Performance::now))
 }
 
 /// What the browser says of a failure.
