@@ -1,15 +1,14 @@
 //! The app's side of the board: its head, its address, and its pictures as files.
 
 use crate::share::{self, Told};
-use crate::shell::design_page::behind_whiteboard;
+use crate::shell::design_page::{lab, with_workers};
 use crate::shell::route::Route;
 use crate::shell::theme::ThemeSwitch;
 use crate::shell::{browser, masthead, styles};
 use lab_kit::view::lazy::Draw;
 use lab_kit::{Chunk, chunk};
-use labs::roles::{self, Role};
 use std::cell::Cell;
-use whiteboard_board::{Host, PAGE, Props};
+use whiteboard_board::{Host, Props};
 use yew::{Callback, Html, html};
 
 pub static BOARD_PAGE: Chunk<Draw<()>> = chunk!(page_own_design: Draw<()> = draw);
@@ -22,28 +21,24 @@ const HOST: Host = Host {
     replace_address: |query| browser::replace_fragment(&Route::Board(query).write()),
     push_address: |query| browser::push_fragment(&Route::Board(query).write()),
     link: |query| share::address(&Route::Board(query)),
-    open_lab: |link| browser::go_to(&Route::run(slug(), link).write()),
+    open_lab: |link| browser::go_to(&Route::run(lab(), link).write()),
     compare: |left, right| {
         browser::go_to(
-            &Route::Compare { slug: slug().to_owned(), left, right, many: String::new() }.write(),
+            &Route::Compare { slug: lab().to_owned(), left, right, many: String::new() }.write(),
         );
     },
     save_picture,
 };
 
-fn slug() -> &'static str {
-    roles::lab(Role::DesignBoard).expect("the list has a lab with a board").card.slug
-}
-
 fn draw((): ()) -> Html {
     // The app draws a page only when its address has changed.
     thread_local!(static VISITS: Cell<u32> = const { Cell::new(0) });
     let Route::Board(query) = Route::read(&browser::fragment()) else { return Html::default() };
-    behind_whiteboard(
-        "Board",
-        &PAGE,
-        Props { query, visit: VISITS.replace(VISITS.get() + 1), host: HOST },
-    )
+    with_workers(whiteboard_board::draw(Props {
+        query,
+        visit: VISITS.replace(VISITS.get() + 1),
+        host: HOST,
+    }))
 }
 
 fn save_picture(name: String, on_failure: Callback<String>) {

@@ -112,13 +112,14 @@ fn labs() -> Tag {
 /// What this is, how far the learner is, and what a search has found.
 fn hero(found: Option<&Found>) -> Tag {
     let lead = format!(
-        "Each lab is one system. Begin with these {} prototypes; {} more labs follow.",
+        "Each lab is one system. Begin with these {} prototypes; {} more labs follow. ",
         FEATURED.len(),
         first_screen::further_count()
     );
+    let problems = tag!(a, href: Route::Interview.write()).text("Or design a whole system.");
     let words = tag!(div)
         .child(tag!(h1).text("Play with a distributed system. Break it. Fix it."))
-        .child(tag!(p, class: "lead", hidden: found.is_some()).text(lead))
+        .child(tag!(p, class: "lead", hidden: found.is_some()).text(lead).child(problems))
         .child(tag!(p, class: "empty", role: "status").text(found.map(|it| it.status.clone())));
     tag!(div, class: "hero")
         .child(words)

@@ -62,7 +62,7 @@ static PAGES: [Page; 7] = [
     Page {
         route: Route::Interview,
         title: "Prepare for an interview",
-        about: "A mock interview, and a path through the labs in eight days.",
+        about: "Design problems, step by step or as a mock interview, and a path through the labs in eight days.",
         keywords: "system design job week plan preparation mock practise practice requirements estimation \
             back-of-the-envelope deep dive",
     },
@@ -310,7 +310,9 @@ fn find(state: &Search) -> Found {
     let problems = tag!(ul).children(hits.problems.iter().map(|problem| {
         let link =
             tag!(a, href: Route::MockInterview(problem.key.to_owned()).write()).text(problem.name);
-        tag!(li).child(link).child(tag!(p).text(problem.prompt))
+        let steps = tag!(a, href: Route::Walkthrough(problem.key.to_owned()).write())
+            .text("Learn it step by step");
+        tag!(li).child(link).child(tag!(p).text([problem.prompt, " "].concat()).child(steps))
     }));
     let labs =
         tag!(div, class: "cards beside").children(hits.labs.iter().map(|lab| result(lab, search)));

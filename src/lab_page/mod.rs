@@ -4,7 +4,6 @@
 mod address;
 mod archive;
 mod controls;
-mod double_tap;
 mod first_steps;
 mod fix_steps;
 mod fixing;
@@ -172,7 +171,7 @@ impl Component for LabPage {
             focus: None,
             _scrolls: learn::listen(&link),
             _keys: keyboard::listen(&ctx.link().callback(PageMsg::Key)),
-            _taps: double_tap::listen(),
+            _taps: crate::shell::double_tap::listen(),
         };
         page.follow(ctx);
         page.follow_tab(ctx);

@@ -90,9 +90,10 @@ impl Component for App {
             (Route::Board(_), _) => self.list("Board", &BOARD_PAGE),
             (Route::Terms, _) => self.list("Terms", &TERMS_PAGE),
             (Route::Numbers, _) => self.list("Numbers", &NUMBERS_PAGE),
-            (Route::Interview | Route::MockInterview(_) | Route::Cards, _) => {
-                self.list("Interview", &WAYS_PAGE)
-            }
+            (
+                Route::Interview | Route::MockInterview(_) | Route::Walkthrough(_) | Route::Cards,
+                _,
+            ) => self.list("Interview", &WAYS_PAGE),
             (Route::OnCall(_), _) => self.list("On call", &ON_CALL_PAGE),
             (Route::Teach, _) => self.list("Teach", &WAYS_PAGE),
             (Route::Lab { link, embed, many, real, guide, tab, .. }, Some(lab)) => {
@@ -173,7 +174,11 @@ impl App {
             Route::Terms => &TERMS_PAGE,
             Route::Numbers => &NUMBERS_PAGE,
             Route::OnCall(_) => &ON_CALL_PAGE,
-            Route::Interview | Route::MockInterview(_) | Route::Cards | Route::Teach => &WAYS_PAGE,
+            Route::Interview
+            | Route::MockInterview(_)
+            | Route::Walkthrough(_)
+            | Route::Cards
+            | Route::Teach => &WAYS_PAGE,
             _ => return,
         };
         if page.here().is_none() {

@@ -1,6 +1,6 @@
-//! The loading of a page whose code builds on that of the lab with the board.
+//! What the pages of the design tool need of the app: the workers of the lab with the board, and their own code.
 
-use crate::shell::arrival::{arrive, failure};
+use crate::shell::arrival::failure;
 use crate::shell::masthead::titled;
 use crate::worker;
 use lab_kit::view::lazy::{Draw, LazyProp};
@@ -10,12 +10,19 @@ use labs::roles::{self, Role};
 use widgets::tag;
 use yew::prelude::*;
 
-/// Loads that lab and then the page, and draws the page with the lab's workers in its context.
-pub fn behind_whiteboard<P: Clone>(
-    title: &'static str,
-    page: &'static Chunk<Draw<P>>,
-    props: P,
-) -> Html {
+/// The slug of the lab with the board.
+pub fn lab() -> &'static str {
+    roles::lab(Role::DesignBoard).expect("the list has a lab with a board").card.slug
+}
+
+/// A page with that lab's workers in its context. Only a worker loads the lab.
+pub fn with_workers(page: Html) -> Html {
+    let context = WorkerSpawner { slug: lab(), start: worker::spawn };
+    html!(<ContextProvider<WorkerSpawner> {context}>{page}</ContextProvider<WorkerSpawner>>)
+}
+
+/// Loads a page, and then draws it.
+pub fn load<P: Clone>(title: &'static str, page: &'static Chunk<Draw<P>>, props: P) -> Html {
     let draw = move |()| page.here().map(|draw| draw(props.clone())).unwrap_or_default();
     html!(<Loader key={title} {title} code={LazyProp(page)} {draw} />)
 }
@@ -29,7 +36,7 @@ struct Props {
 
 enum Loader {
     Loading,
-    Loaded(WorkerSpawner),
+    Loaded,
     Failed(Missing),
 }
 
@@ -38,14 +45,9 @@ impl Component for Loader {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Loader {
-        let lab = roles::lab(Role::DesignBoard).expect("the list has a lab with a board");
-        let LazyProp(code) = ctx.props().code;
-        let load = async move {
-            arrive(lab).await?;
-            code.come().await?;
-            Ok(WorkerSpawner { slug: lab.card.slug, start: worker::spawn })
-        };
-        ctx.link().send_future(async { load.await.map_or_else(Loader::Failed, Loader::Loaded) });
+        let load = ctx.props().code.0.come();
+        ctx.link()
+            .send_future(async { load.await.map_or_else(Loader::Failed, |()| Loader::Loaded) });
         Loader::Loading
     }
 
@@ -57,9 +59,7 @@ impl Component for Loader {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { title, draw, .. } = ctx.props();
         let status = match self {
-            Loader::Loaded(spawner) => {
-                return html!(<ContextProvider<WorkerSpawner> context={*spawner}>{draw.emit(())}</ContextProvider<WorkerSpawner>>);
-            }
+            Loader::Loaded => return draw.emit(()),
             Loader::Failed(why) => {
                 failure("This page", *why, ctx.link().callback(|_| Loader::Loading))
             }

@@ -5,6 +5,7 @@ pub mod arrival;
 pub mod browser;
 #[cfg(feature = "all-labs")]
 pub mod design_page;
+pub mod double_tap;
 pub mod failure;
 pub mod head;
 pub mod help;

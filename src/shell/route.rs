@@ -17,6 +17,8 @@ pub enum Route {
     Interview,
     /// A mock interview, with the rest of the address: a problem, and perhaps a report.
     MockInterview(String),
+    /// A problem step by step, with the rest of the address: the problem, and perhaps a place in it.
+    Walkthrough(String),
     /// The interview cards of all labs.
     Cards,
     /// What a teacher can do.
@@ -79,6 +81,8 @@ const NUMBERS: &str = "numbers";
 const INTERVIEW: &str = "interview";
 /// The path of a mock interview, before its problem.
 const MOCK: &str = "interview/mock/";
+/// The path of a walkthrough, before its problem.
+const WALKTHROUGH: &str = "interview/learn/";
 /// The path of the interview cards.
 const CARDS: &str = "interview/cards";
 /// The path of the page for teachers.
@@ -128,6 +132,9 @@ impl Route {
         if let Some(problem) = path.strip_prefix(MOCK) {
             return Route::MockInterview(with_query(problem));
         }
+        if let Some(problem) = path.strip_prefix(WALKTHROUGH) {
+            return Route::Walkthrough(with_query(problem));
+        }
         if let Some(case) =
             path.strip_prefix(ON_CALL).filter(|it| it.is_empty() || it.starts_with('/'))
         {
@@ -138,7 +145,12 @@ impl Route {
             _ if path == BOARD => Route::Board(query.to_owned()),
             _ if path == TERMS => Route::Terms,
             _ if path == NUMBERS => Route::Numbers,
-            _ if path == INTERVIEW || MOCK.strip_suffix('/') == Some(path) => Route::Interview,
+            _ if [INTERVIEW, MOCK, WALKTHROUGH]
+                .iter()
+                .any(|list| list.trim_end_matches('/') == path) =>
+            {
+                Route::Interview
+            }
             _ if path == CARDS => Route::Cards,
             _ if path == TEACH => Route::Teach,
             Some(slug) if !slug.contains('/') => {
@@ -201,6 +213,7 @@ impl Route {
             Route::Numbers => ["#/", NUMBERS].concat(),
             Route::Interview => ["#/", INTERVIEW].concat(),
             Route::MockInterview(rest) => ["#/", MOCK, rest].concat(),
+            Route::Walkthrough(rest) => ["#/", WALKTHROUGH, rest].concat(),
             Route::Cards => ["#/", CARDS].concat(),
             Route::Teach => ["#/", TEACH].concat(),
             Route::OnCall(rest) => ["#/", ON_CALL, rest].concat(),
@@ -345,6 +358,7 @@ mod tests {
             Route::Numbers,
             Route::Interview,
             Route::MockInterview("chat?report=abc".to_owned()),
+            Route::Walkthrough("chat?step=end".to_owned()),
             Route::Cards,
             Route::Teach,
             lab("", None),

@@ -1,12 +1,12 @@
-//! The ways in beside the path: the mock interview, a plan, all interview cards, and a page for teachers.
+//! The ways in beside the path: the design problems, a plan, all interview cards, and a page for teachers.
 //!
 //! They share one chunk, because each chunk adds its name and its digest to every first visit.
 
 mod cards;
 mod class;
 mod class_columns;
-mod mock_interview;
 mod plan;
+mod problems;
 mod teach;
 
 use crate::shell::masthead::masthead;
@@ -26,13 +26,14 @@ pub static WAYS_PAGE: Chunk<Draw<()>> = chunk!(page_ways: Draw<()> = draw);
 fn draw((): ()) -> Html {
     styles::adopt(STYLE);
     let (title, content) = match Route::read(&browser::fragment()) {
-        Route::MockInterview(address) => return mock_interview::page(address),
+        Route::MockInterview(address) => return problems::interview(address),
+        Route::Walkthrough(address) => return problems::walkthrough(address),
         Route::Cards => ("Interview cards", cards::cards()),
         Route::Teach => ("Teach with Faultline", teach::teach()),
         _ => (
             "Prepare for an interview",
             tag!(div)
-                .child(mock_interview::offer())
+                .child(problems::offer())
                 .child(tag!(h2, class: "plan-title").text("A plan of eight days"))
                 .child(plan::plan()),
         ),

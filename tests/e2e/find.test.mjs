@@ -31,7 +31,7 @@ test("the search ranks titles first, forgives a typing mistake, and finds terms 
   assert.deepEqual(await found("embed", "pages"), ["#/teach"]);
   assert.deepEqual(await found("interview", "pages"), ["#/interview", "#/interview/cards"]);
   for (const [words, key] of [["url shortener", "short-links"], ["uber", "rides"], ["design Dropbox", "file-sync"]]) {
-    assert.deepEqual(await found(words, "pages"), [`#/interview/mock/${key}`]);
+    assert.deepEqual(await found(words, "pages"), [`#/interview/mock/${key}`, `#/interview/learn/${key}`]);
   }
   assert.deepEqual(await found("hash_ring.rs", "programs"), ["#/lab/hash-ring?tab=lesson&section=code"]);
   assert.deepEqual(await found("weather", "labs"), []);

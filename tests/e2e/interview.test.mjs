@@ -117,8 +117,7 @@ async function readElsewhere(link, expected) {
 test("an interview survives a reload, and ends on a report that a link carries", async () => {
   const { page, complaints, close } = await newTab({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" });
   await page.goto(`${site}#/interview`);
-  await see(page, "Start a mock interview: Link shortener");
-  await page.getByRole("link", { name: /^Payment service/ }).click();
+  await page.getByRole("link", { name: "Mock interview: Payment service" }).click();
   await clarify(page);
   assert.equal(await page.title(), "Mock interview: Payment service · Faultline");
   await estimate(page);
@@ -151,7 +150,7 @@ test("an interview survives a reload, and ends on a report that a link carries",
   await page.getByRole("button", { name: /^Estimate/ }).click();
   await see(page, "9.1 times too low");
   await page.getByRole("link", { name: "Mock interview" }).click();
-  await page.getByRole("link", { name: /^Payment service.*Design: 4 of 20 · Deep dive: \d+ of \d+/ }).waitFor();
+  await page.getByRole("listitem").filter({ hasText: /^Payment service.*Design: 4 of 20 · Deep dive: \d+ of \d+/ }).waitFor();
   assert.deepEqual(complaints, []);
   await close();
   await readElsewhere(link, sections);

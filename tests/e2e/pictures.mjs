@@ -23,6 +23,7 @@ const PICTURES = [
   { path: "docs/board.png", ...DOCS, show: retryStorm },
   { path: "docs/review.png", ...DOCS, viewport: { width: 1280, height: 860 }, show: reviewedDesign },
   { path: "docs/interview.png", ...DOCS, show: sizedFeed },
+  { path: "docs/walkthrough.png", ...DOCS, show: addedCache },
   { path: "docs/scripts.png", ...DOCS, show: refutedScript },
   { path: "docs/on-call.png", ...DOCS, show: incident },
 ];
@@ -72,6 +73,11 @@ async function reviewedDesign(page) {
 async function sizedFeed(page) {
   await openModelAnswer(page, "feed");
   await sizeIt(page);
+}
+
+async function addedCache(page) {
+  await page.goto(`${process.env.FAULTLINE_URL}#/interview/learn/short-links?step=reads&guess=db&choice=cache`);
+  await page.locator(".walk[data-phase=result] .review-stage:not([data-behind])").waitFor();
 }
 
 async function refutedScript(page) {

@@ -52,10 +52,10 @@ test("stored designs, interviews and solutions of outages open whole", async () 
   await page.evaluate((storage) => Object.assign(localStorage, storage), STORAGE);
 
   await loadAnew(page, site, "#/interview");
-  await page.getByRole("link", { name: /^Ticket sale.*7 of 10 points/ }).click();
+  await page.getByRole("listitem").filter({ hasText: /^Ticket sale.*7 of 10 points/ }).getByRole("link", { name: "Mock interview" }).click();
   await page.locator(".mock-report", { hasText: "7 of 10" }).waitFor();
   await page.getByRole("link", { name: "Mock interview" }).click();
-  await page.getByRole("link", { name: /^News feed.*7 of 9 points/ }).click();
+  await page.getByRole("listitem").filter({ hasText: /^News feed.*7 of 9 points/ }).getByRole("link", { name: "Mock interview" }).click();
   await see(page, FEED_SCORES);
 
   await loadAnew(page, site, "#/lab/whiteboard?example=empty");

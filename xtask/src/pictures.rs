@@ -15,12 +15,13 @@ use crate::setup::Toolbox;
 use crate::{run, site};
 
 /// The scripts of `cargo xtask bench page`, in `tests/e2e`.
-const BENCHMARKS: [&str; 9] = [
+const BENCHMARKS: [&str; 10] = [
     "first_picture.mjs",
     "fast_play.mjs",
     "busy_page.mjs",
     "design_verdicts.mjs",
     "design_sizes.mjs",
+    "walkthrough_waits.mjs",
     "design_reviews.mjs",
     "board_drag.mjs",
     "board_live.mjs",

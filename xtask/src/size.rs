@@ -30,10 +30,11 @@ const EDGE_WORKER: &str = "edge.js";
 const BOARD: &str = "whiteboard";
 const BOARD_CHUNKS: [&str; 3] = [split::CONTROLS, "page_board_whiteboard", "page_tools_whiteboard"];
 
-/// The chunks of the page `#/board`.
-const OWN_BOARD_CHUNKS: [&str; 3] = ["page_own_design", BOARD, "page_live_whiteboard"];
+/// The chunks of the page `#/board`, and those of a walkthrough.
+const OWN_BOARD_CHUNKS: &[&str] = &["page_own_design"];
+const WALKTHROUGH_CHUNKS: &[&str] = &["page_ways", "page_walkthrough"];
 
-/// The labs that bring an engine for the user's own work. They have the limit of the board.
+/// The labs that bring an engine for the user's own work.
 const WITH_ENGINE: [&str; 2] = [BOARD, "own_protocol"];
 
 /// The limits, in bytes of gzip.
@@ -44,7 +45,9 @@ struct Budget {
     first_visit: usize,
     /// All that the static page of a lab loads until the lab is playable.
     lab: usize,
-    /// All that the whiteboard loads until one can draw.
+    /// All that a lab with an editor loads until one can work in it.
+    editor: usize,
+    /// All that the board or a walkthrough loads until a design runs.
     board: usize,
 }
 
@@ -148,13 +151,15 @@ fn judge(project: &Project, in_detail: bool) -> Result<()> {
         weights.print_each(&parts, "each part adds");
     }
     within("a first visit", weights.sum(&first).gzip, budget.first_visit)?;
-    let mut own_board = BTreeSet::from_iter(first);
-    for name in OWN_BOARD_CHUNKS {
-        own_board.extend(
-            needs.get(name).with_context(|| format!("the site has no chunk {name}"))?.clone(),
-        );
+    for (page, names) in [("the board", OWN_BOARD_CHUNKS), ("a walkthrough", WALKTHROUGH_CHUNKS)] {
+        let mut files = BTreeSet::from_iter(first.clone());
+        for name in names {
+            files.extend(
+                needs.get(*name).with_context(|| format!("the site has no chunk {name}"))?.clone(),
+            );
+        }
+        within(page, weights.sum(&Vec::from_iter(files)).gzip, budget.board)?;
     }
-    within("the board", weights.sum(&Vec::from_iter(own_board)).gzip, budget.board)?;
     let mut editable = playable;
     for name in BOARD_CHUNKS {
         let (files, more) = editable
@@ -165,7 +170,7 @@ fn judge(project: &Project, in_detail: bool) -> Result<()> {
         files.sort();
         files.dedup();
     }
-    for (has_engine, limit) in [(false, budget.lab), (true, budget.board)] {
+    for (has_engine, limit) in [(false, budget.lab), (true, budget.editor)] {
         let labs =
             editable.iter().filter(|(lab, _)| WITH_ENGINE.contains(&lab.as_str()) == has_engine);
         let heaviest = labs.map(|(lab, files)| (weights.sum(files).gzip, lab)).max();

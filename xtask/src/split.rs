@@ -13,18 +13,16 @@ const RECORD: &str = ".chunks.json";
 const PARTS: [&str; 2] = ["page_", "worker_"];
 
 /// ... and what a lab does for real, its charts, tools and search, which are wanted once the lab itself is here.
-const OF_LAB: [&str; 13] = [
+const OF_LAB: [&str; 11] = [
     "real_",
     "page_fix_",
     "page_board_",
-    "page_live_",
     "page_judge_",
     "page_below_",
     "page_tools_",
     "page_export_",
     "page_review_",
     "page_size_",
-    "page_interview_",
     "worker_review_",
     "worker_search_",
 ];

@@ -68,15 +68,26 @@ fn interviews(problems: &[Problem]) -> Result<()> {
     let mut keys = keys_in("interviews")?;
     let position = |key: &String| problems.iter().position(|problem| problem.key == *key);
     keys.sort_by_key(|key| (position(key).unwrap_or(usize::MAX), key.clone()));
-    let (mut listed, mut texts) = (String::new(), Vec::new());
+    let (mut listed, mut texts, mut walkthroughs) = (String::new(), Vec::new(), Vec::new());
     for key in keys {
         let path = format!("interviews/{key}.toml");
         let file = read(&path)?;
         listed += &listing(&key, &file).map_err(|why| format!("{path}: {why}"))?;
-        texts.push(file);
+        let (interview, walkthrough) = halves(&file)
+            .ok_or_else(|| format!("{path}: “walkthrough” and “steps” must end the file"))?;
+        texts.push(interview.to_owned());
+        walkthroughs.push(walkthrough);
     }
+    write("walkthroughs", &format!("&{walkthroughs:?}"))?;
     write("listed", &format!("&[{listed}]"))?;
     write("texts", &format!("&{texts:?}"))
+}
+
+/// What the interview needs of a problem's file, and what the walkthrough needs. Both begin with the model answer.
+fn halves(file: &str) -> Option<(&str, String)> {
+    let (interview, walkthrough) = file.split_at(file.find("\n[walkthrough]\n")?);
+    let (answer, _) = interview.split_once("\n[interview]\n")?;
+    Some((interview, [answer, "\n[interview]", walkthrough].concat()))
 }
 
 fn listing(key: &str, file: &str) -> Result<String> {

@@ -63,9 +63,16 @@ const OF_PAGE: [&str; 5] = [STEPS, CONTROLS, "page_check", "page_lesson", "page_
 const MANY: &str = "page_many";
 
 /// The pages that count as several visits, so that no large bundle comes with a small part that they need.
-/// A link can lead to *Compare*, so it is waited for like a story. The other two are the heaviest parts.
-const AWAITED: [(&str, usize); 3] =
-    [("page_compare", STORY_WEIGHT), ("page_search", 3), ("page_class", 3)];
+/// The front page leads to the board and to a walkthrough, which are large. A link can lead to *Compare*, so it is
+/// waited for like a story. The last two are the heaviest parts.
+const AWAITED: [(&str, usize); 6] = [
+    ("page_own_design", LARGE_STORY_WEIGHT),
+    ("page_walkthrough", LARGE_STORY_WEIGHT),
+    ("page_ways", STORY_WEIGHT),
+    ("page_compare", STORY_WEIGHT),
+    ("page_search", 3),
+    ("page_class", 3),
+];
 
 /// The visit up to a lab's first picture counts as so many others, since everybody waits for it.
 const STORY_WEIGHT: usize = 5;
@@ -74,16 +81,14 @@ const STORY_WEIGHT: usize = 5;
 const LARGE_STORY_WEIGHT: usize = 30;
 
 /// What only one lab needs is called like the lab, behind one of these.
-const OF_LAB: [&str; 12] = [
+const OF_LAB: [&str; 10] = [
     "real_",
     "page_fix_",
     "page_board_",
-    "page_live_",
     "page_judge_",
     "page_tools_",
     "page_export_",
     "page_review_",
-    "page_interview_",
     "worker_review_",
     BELOW,
     SEARCH,

@@ -49,7 +49,7 @@ const MAIN_PATHS: [&[&str]; 3] = [
         "fix_it",
         "way",
         "interview",
-        "interview_board",
+        "walkthrough",
         "on_call",
         "chat_model",
         "chat_real",

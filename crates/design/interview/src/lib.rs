@@ -1,4 +1,4 @@
-//! A mock interview on a design problem. It knows no browser.
+//! A design problem as a mock interview, and as a walkthrough in steps. It knows no browser.
 
 #![allow(missing_docs, reason = "an internal crate needs no comment that repeats a name")]
 
@@ -11,3 +11,4 @@ pub mod problem;
 pub mod report;
 pub mod requirements;
 pub mod task;
+pub mod walkthrough;

@@ -365,7 +365,11 @@ fn slos(problem: &Problem, attempt: &Attempt) -> Section {
 fn deep_dive(attempt: &Attempt) -> Section {
     let finding = |round: &Round| {
         let Round { title, finding, repair, .. } = round;
-        let guess = if round.is_right { "Right" } else { "Wrong" };
+        let guess = match (round.is_known, round.is_right) {
+            (true, _) => "No",
+            (_, true) => "Right",
+            _ => "Wrong",
+        };
         let event = if finding.contains(title) { String::new() } else { format!("{title}. ") };
         let (points, most) = round.score();
         let rest = match round.stake {

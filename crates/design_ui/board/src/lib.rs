@@ -19,9 +19,4 @@ mod start;
 mod transport;
 
 pub use host::{Host, Props};
-
-use lab_kit::view::lazy::Draw;
-use lab_kit::{Chunk, chunk};
-
-/// The page. The whiteboard must be loaded before it, and its context must have a `WorkerSpawner`.
-pub static PAGE: Chunk<Draw<Props>> = chunk!(page_live_whiteboard: Draw<Props> = page::draw);
+pub use page::draw;

@@ -12,7 +12,7 @@ use std::rc::Rc;
 use whiteboard_picture::draw::reading::{Reading, Topic};
 
 /// The milliseconds of a frame that go to the simulation: while it keeps up, and once it is behind.
-const BUDGETS: (f64, f64) = (8.0, 30.0);
+const BUDGETS: (f64, f64) = (16.0, 45.0);
 /// The playhead of a heavy design waits at this distance from the simulation.
 const LEAD_MAX: u64 = SECOND / 4;
 

@@ -13,6 +13,9 @@ use widgets::path::length;
 use widgets::tag;
 use widgets::tag::Tag;
 
+/// The width of a diagram beyond which a laptop would shrink its labels. Its calls go downwards there too.
+const LONG: f64 = 900.0;
+
 /// A sized design. One at a limit shows only its structure, since no size is right.
 pub fn of_sheet(sheet: &Sheet) -> Tag {
     match sheet.limits.is_empty() && sheet.design.validate().is_ok() {
@@ -47,11 +50,12 @@ fn with_limits(text: &str, is_structure: bool, limits: &[Limit]) -> Tag {
     let picture = |class: &'static str, board: Board| {
         let view = rect(board.layout.extent).inset(-10.0, -10.0);
         tag!(svg, class: class, role: "img", "aria-label": ["The design: ", &names.join(", ")].concat(),
-            width: view.width * 1.2, viewBox: [view.x, view.y, view.width, view.height].map(length).join(" "))
+            width: view.width * 1.25, viewBox: [view.x, view.y, view.width, view.height].map(length).join(" "))
         .child(board.draw(&reading, None))
         .child(stickies::draw(&board.layout.stickies))
     };
-    tag!(div, class: "mock-diagram wb-picture")
-        .child(picture("picture mock-wide", Board::printed(&reading, Canvas::WIDE)))
+    let wide = Board::printed(&reading, Canvas::WIDE);
+    tag!(div, class: "mock-diagram wb-picture", "data-long": rect(wide.layout.extent).width > LONG)
+        .child(picture("picture mock-wide", wide))
         .child(picture("picture mock-narrow", Board::printed(&reading, Canvas::NARROW)))
 }

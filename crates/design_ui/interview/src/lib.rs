@@ -1,4 +1,4 @@
-//! The page of the mock interview. The crate `design_interview` has its rules.
+//! The pages of a design problem: the mock interview, and the walkthrough. The crate `design_interview` has their rules.
 //!
 //! `page` owns the attempt, and stores each change. A step only draws the attempt and sends edits.
 
@@ -14,10 +14,12 @@ mod form;
 mod history;
 mod host;
 mod page;
+mod parts;
 mod report;
 mod requirements;
 mod sized;
 mod storage;
+mod walkthrough;
 mod workbench;
 
 pub use host::{Host, Props};
@@ -26,5 +28,8 @@ pub use storage::Status;
 use lab_kit::view::lazy::Draw;
 use lab_kit::{Chunk, chunk};
 
-/// The page. The whiteboard must be loaded before it, and its context must have a `WorkerSpawner`.
-pub static PAGE: Chunk<Draw<Props>> = chunk!(page_interview_whiteboard: Draw<Props> = page::draw);
+/// The mock interview. Its context must have a `WorkerSpawner`.
+pub static PAGE: Chunk<Draw<Props>> = chunk!(page_interview: Draw<Props> = page::draw);
+
+pub static WALKTHROUGH_PAGE: Chunk<Draw<Props>> =
+    chunk!(page_walkthrough: Draw<Props> = walkthrough::draw);

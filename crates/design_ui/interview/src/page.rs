@@ -5,6 +5,7 @@ use super::deep_dive::DeepDive;
 use super::design_step::DesignStep;
 use super::form::{Edit, Form};
 use super::host::{Host, Props};
+use super::parts::{self, refusal};
 use super::report::{LINK_KEY, ReportPage};
 use super::storage::Kept;
 use super::{api, diagram, estimate, history, requirements, sized};
@@ -29,22 +30,15 @@ const REFUSED: &str =
     "Another tab has changed this interview. You see that version, without your last action here.";
 
 pub fn draw(Props { address, host }: Props) -> Html {
-    (host.adopt_style)(include_str!("style.css"));
+    [whiteboard_picture::draw::STYLE, parts::STYLE].into_iter().for_each(host.adopt_style);
     super::workbench::STYLES.into_iter().for_each(host.adopt_style);
     super::deep_dive::STYLES.iter().copied().for_each(host.adopt_style);
-    let frame = |content: Html| {
-        tag!(div, class: "mock")
-            .child((host.masthead)(Vec::new()))
-            .child(tag!(main, id: "main").child(content))
-            .into()
-    };
+    let frame = |content| parts::frame(host, content);
     let (key, query) = address.split_once('?').unwrap_or((&address, ""));
     let Some(problem) =
         interviews::LIST.iter().map(|listed| listed.key).find(|known| *known == key)
     else {
-        return frame(
-            refusal(host, "Nothing is here", format!("There is no design problem “{key}”.")).into(),
-        );
+        return frame(parts::unknown_problem(host, key).into());
     };
     let Some(packed) = query.split('&').find_map(|pair| pair.strip_prefix(LINK_KEY)) else {
         return html!(<Interview {key} {problem} {host} />);
@@ -64,13 +58,6 @@ pub fn draw(Props { address, host }: Props) -> Html {
 
 fn edition(key: &str, attempt: &Attempt) -> Rc<Problem> {
     Rc::new(interviews::read(key, attempt).expect("a test reads each listed problem"))
-}
-
-fn refusal(host: Host, title: &'static str, why: String) -> Tag {
-    tag!(div, class: "message")
-        .child(tag!(h1).text(title))
-        .child(tag!(p, role: "alert").text(why))
-        .child(tag!(p).child(tag!(a, href: (host.link)("")).text("All problems")))
 }
 
 #[derive(PartialEq, Properties)]

@@ -158,7 +158,15 @@ impl Component for ReportPage {
                     tag!(ul, class: "mock-columns").children(trade_offs),
                 )
             }))
-            .child(titled("Labs to revisit", tag!(ul, class: "mock-labs").children(labs)))
+            .child(titled(
+                "Labs to revisit",
+                tag!(ul, class: "mock-labs").children(labs).child(
+                    tag!(li).child(
+                        tag!(a, href: (ctx.props().host.counterpart)(&ctx.props().problem.key))
+                            .text("This problem, step by step"),
+                    ),
+                ),
+            ))
             .child(note(SCOPE))
             .into()
     }

@@ -41,6 +41,16 @@ impl Headline {
         })
     }
 
+    /// The words for a design without a run.
+    pub fn at_rest(model: &Simulation) -> Headline {
+        let text = match (model.design.flows.is_empty(), model.design.components.is_empty()) {
+            (true, true) => "An empty board",
+            (true, false) => "No clients send requests yet",
+            (false, _) => "No request is sent yet",
+        };
+        Headline { text: text.to_owned(), tone: Tone::Plain, root_cause: None }
+    }
+
     /// What is wrong at present, or no words at all. It gives no verdict.
     pub fn of_present(model: &Simulation, state: &State) -> Headline {
         let overload = (state.gauges.0.bottleneck)
@@ -62,9 +72,7 @@ impl Headline {
     pub fn of(model: &Simulation, state: &State, latest: Option<Fact>) -> Headline {
         let plain = |text: &str, tone| Headline { text: text.to_owned(), tone, root_cause: None };
         if model.design.flows.is_empty() {
-            let is_empty = model.design.components.is_empty();
-            let text = if is_empty { "An empty board" } else { "No clients send requests yet" };
-            return plain(text, Tone::Plain);
+            return Headline::at_rest(model);
         }
         let gauges = &state.gauges.0;
         let (root_cause, is_met) = judge(model, state);

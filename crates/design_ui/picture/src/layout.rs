@@ -22,6 +22,9 @@ const CLIENTS: f64 = 84.0;
 const NAME: f64 = 15.0;
 const NAME_AND_NOTE: f64 = 29.0;
 
+/// The least and the usual distance between the levels of an endless sheet with notes, on a laptop.
+const PITCHES: (f64, f64) = (120.0, 150.0);
+
 /// The things from which on an endless sheet has small shapes without notes.
 const CROWDED: usize = 19;
 
@@ -48,6 +51,8 @@ pub struct Sheet {
     pub is_printed: bool,
     /// Whether an endless one has large shapes with notes. Without it, the number of things decides.
     pub is_roomy: Option<bool>,
+    /// The width in which an endless one will be shown whole. Its levels move closer to fit.
+    pub room: Option<f64>,
     /// Whether a waterfall stands below the diagram.
     pub has_waterfall: bool,
     /// The one flow that is shown.
@@ -100,6 +105,22 @@ struct Sizes {
 }
 
 impl Sheet {
+    /// A laptop's sheet without edges, for all things of a design without regions.
+    pub const ENDLESS: Sheet = Sheet {
+        width: 0.0,
+        height: 0.0,
+        is_wide: true,
+        is_endless: true,
+        is_printed: false,
+        is_roomy: None,
+        room: None,
+        has_waterfall: false,
+        only: None,
+        centre: None,
+        regions: 0,
+        failovers: Failovers::NONE,
+    };
+
     fn lanes(&self) -> usize {
         match (self.is_endless, self.is_wide) {
             (true, _) => 8,
@@ -169,7 +190,16 @@ impl Sizes {
         let (pitch, side, label) = match (sheet.is_wide, has_notes) {
             (true, _) if sheet.is_printed => ([216.0, 124.0], 52.0, [152.0, NAME_AND_NOTE]),
             (false, _) if sheet.is_printed => ([68.0, 156.0], 30.0, [NAME_AND_NOTE, 98.0]),
-            (true, true) => ([150.0, 104.0], 52.0, [126.0, NAME_AND_NOTE]),
+            (true, true) => {
+                let pitch = sheet.room.map_or(PITCHES.1, |room| {
+                    (room / grid.levels as f64).clamp(PITCHES.0, PITCHES.1)
+                });
+                (
+                    [pitch, 104.0],
+                    52.0 * pitch / PITCHES.1,
+                    [(pitch - 8.0).min(126.0), NAME_AND_NOTE],
+                )
+            }
             (true, false) => ([124.0, 54.0], 26.0, [106.0, NAME]),
             (false, true) => ([60.0, 128.0], 30.0, [NAME_AND_NOTE, 70.0]),
             (false, false) => ([50.0, 136.0], 24.0, [NAME, 86.0]),

@@ -16,7 +16,10 @@ pub const STYLE: &str = include_str!("style.css");
 
 /// The least milliseconds that one picture stands for. Fewer pictures leave the cores to the simulation.
 const FRAME_MIN: f64 = 45.0;
-/// The most. So a run waits while its tab is hidden.
+/// The same for a run that has the cores to itself: every second frame of a usual screen. A dot moves a few pixels
+/// in that time.
+const SMOOTH_FRAME_MIN: f64 = 28.0;
+/// The most that a picture stands for. So a run waits while its tab is hidden.
 const FRAME_MAX: f64 = 250.0;
 
 /// The animation frames of a player.
@@ -24,9 +27,14 @@ const FRAME_MAX: f64 = 250.0;
 pub struct Frames {
     requested: Option<AnimationFrame>,
     drawn_ms: f64,
+    is_smooth: bool,
 }
 
 impl Frames {
+    pub fn new(is_smooth: bool) -> Frames {
+        Frames { is_smooth, ..Frames::default() }
+    }
+
     pub fn request(&mut self, on_frame: Callback<()>) {
         self.requested.get_or_insert_with(|| request_animation_frame(move |_| on_frame.emit(())));
     }
@@ -35,10 +43,12 @@ impl Frames {
     pub fn take(&mut self, has_work: bool) -> Option<f64> {
         self.requested = None;
         let elapsed = now_ms() - self.drawn_ms;
-        (has_work || elapsed >= FRAME_MIN).then(|| {
-            self.drawn_ms += elapsed;
-            elapsed.min(FRAME_MAX) / 1e3
-        })
+        (has_work || elapsed >= if self.is_smooth { SMOOTH_FRAME_MIN } else { FRAME_MIN }).then(
+            || {
+                self.drawn_ms += elapsed;
+                elapsed.min(FRAME_MAX) / 1e3
+            },
+        )
     }
 
     /// The test whether a frame that begins now may simulate on.

@@ -99,7 +99,8 @@ impl Playback {
         }
         if incident.state.is_over() {
             self.ending = Some(incident.ending());
-        } else if (end / CHECKPOINTS * self.checkpoints.len() as u64..end).contains(&incident.now())
+        } else if ((end / CHECKPOINTS).max(SECOND) * self.checkpoints.len() as u64..end)
+            .contains(&incident.now())
         {
             self.checkpoints.push(incident.clone());
         }

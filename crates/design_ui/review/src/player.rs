@@ -111,11 +111,13 @@ pub struct Player {
     pub fixed: Option<Clip>,
     pub variant: Variant,
     pub is_playing: bool,
-    /// The most real seconds that a run takes. A longer one plays faster.
-    pub seconds_max: f64,
-    /// The last second of a fault whose harm ends with it, until the playhead has returned there.
-    in_fault: Option<f64>,
-    is_still: bool,
+    /// The seconds of a run that play in a second.
+    pub speed: f64,
+    /// The furthest position that has been shown.
+    pub furthest: f64,
+    /// Where the harm shows, if that is not the end, until the playhead has returned there.
+    pub in_fault: Option<f64>,
+    pub is_still: bool,
 }
 
 impl Player {
@@ -136,7 +138,8 @@ impl Player {
             fixed: None,
             variant: Variant::Designed,
             is_playing: !is_still,
-            seconds_max: f64::MAX,
+            speed: SPEEDS.0,
+            furthest: if is_still { f64::MAX } else { 0.0 },
             in_fault: in_fault.filter(|_| !is_still),
             is_still,
         })
@@ -180,6 +183,12 @@ impl Player {
         self.is_playing = false;
     }
 
+    /// Moves the playhead, and plays on from there unless motion is reduced.
+    pub fn play_from(&mut self, position: f64) {
+        self.seek(position);
+        self.is_playing = !self.is_still;
+    }
+
     /// Goes back to where the harm shows, since all looks well after a recovery. It does so only once.
     pub fn return_to_fault(&mut self) {
         if let Some(position) = self.in_fault.take() {
@@ -206,13 +215,10 @@ impl Player {
     /// Lets real seconds pass.
     pub fn advance(&mut self, seconds: f64, has_time: &dyn Fn() -> bool) {
         if self.is_playing {
-            let speed = if self.track().is_by_steps() {
-                SPEEDS.1
-            } else {
-                SPEEDS.0.max(self.track().end() / self.seconds_max)
-            };
+            let speed = if self.track().is_by_steps() { SPEEDS.1 } else { self.speed };
             self.is_playing = self.track_mut().play(seconds * speed, f64::MAX);
         }
         self.track_mut().approach(has_time);
+        self.furthest = self.furthest.max(self.track().reached());
     }
 }

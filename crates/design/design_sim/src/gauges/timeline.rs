@@ -205,6 +205,11 @@ impl Quantity {
         }
     }
 
+    /// Whether its values are milliseconds.
+    pub fn is_time(self) -> bool {
+        matches!(self, Quantity::P99(_) | Quantity::Latency(_) | Quantity::OldestJob)
+    }
+
     /// A value with its unit.
     pub fn write(self, value: f64) -> String {
         match self {

@@ -31,6 +31,13 @@ impl<'a> Reader<'a> {
 }
 
 impl Design {
+    /// This design with some lines laid over it, which have the keys of the table `prevent`. Only they give its run a
+    /// length, faults and SLOs.
+    pub fn overlaid(&self, lines: &str) -> Result<Design, Mistake> {
+        let text = [&self.text(), "\n[prevent]\n", lines].concat();
+        Design::read(&text)?.read_prevention(&text)
+    }
+
     /// The valid design that results from laying the table `prevent` over this one. `text` is this design's file.
     pub fn read_prevention(&self, text: &str) -> Result<Design, Mistake> {
         let text = normalized(text);

@@ -5,7 +5,7 @@
 
 use super::grade::FullSize;
 use super::progress::{QUESTIONS_MAX, Repair, Stake};
-use super::question::{Question, Scenario};
+use super::question::{COSTLY, LIMIT, NONE, Question, SLOW, Scenario};
 use super::subject::{Subject, duties};
 use crate::problem::Rubric;
 use design::Kind;
@@ -49,6 +49,18 @@ fn is_new(subject: &Subject, key: &str) -> bool {
     subject.earlier.iter().all(|round| round.scenario != key)
 }
 
+/// The choices on the whole load that *Size it* has settled. It says whether a design holds, and not what a good one
+/// costs.
+async fn shown_by_sizing(subject: &Subject) -> &'static [&'static str] {
+    let (sized, now) =
+        (FullSize::of(&subject.with(&subject.sized)).await, FullSize::of(subject).await);
+    match now.ratio {
+        _ if sized.failure() != now.failure() => &[],
+        Some(_) => &[LIMIT, SLOW],
+        None => &[LIMIT, SLOW, COSTLY, NONE],
+    }
+}
+
 async fn by_rubric(subject: &Subject, rubric: &Rubric, stored: &str) -> Option<Question> {
     let earlier = &subject.earlier;
     let ask = |scenario, load| {
@@ -65,7 +77,8 @@ async fn by_rubric(subject: &Subject, rubric: &Rubric, stored: &str) -> Option<Q
     if let Some(own) = rubric.questions.get(earlier.len())
         && (earlier.len() < 2 || is_news(FullSize::of(subject).await))
     {
-        return ask(Scenario::Own(own.clone()), 1.0);
+        let shown = if own.is_load() { shown_by_sizing(subject).await } else { &[] };
+        return Some(Question { shown, ..ask(Scenario::Own(own.clone()), 1.0)? });
     }
     if earlier.iter().any(|round| round.stake == Stake::Nothing) {
         return None;

@@ -2,6 +2,7 @@
 
 use super::charges::{self, Flaw, Line, Topic};
 use super::progress::Mark;
+use super::question::{LIMIT, SLOW};
 use super::subject::Subject;
 use crate::loads::{self, COST_BAND};
 use crate::problem::{OwnQuestion, Rubric};
@@ -34,6 +35,11 @@ impl FullSize {
         let run = confirm(&subject.trials, &loads::whole(problem, &subject.design)).await;
         let counts = run.holds() && problem.rubric.as_ref().is_some_and(|rubric| !rubric.is_light);
         FullSize { ratio: loads::cost_ratio(problem, &run.sheet).filter(|_| counts), run }
+    }
+
+    /// The key of the choice that says why it does not hold.
+    pub fn failure(&self) -> Option<&'static str> {
+        (!self.run.holds()).then_some(if self.run.sheet.limits.is_empty() { SLOW } else { LIMIT })
     }
 
     pub fn is_good(&self) -> bool {

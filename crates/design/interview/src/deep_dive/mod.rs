@@ -37,6 +37,7 @@ mod trade_offs;
 pub use answer::{Answer, Exhibit};
 pub use check::Comparison;
 pub use progress::{Mark, Phase, Progress, QUESTIONS_MAX, Repair, Round, Slo, Stake, total};
+pub(crate) use question::fault_words;
 pub use question::{Choice, Question, Scenario};
 pub use session::{Command, Session, grade_now};
 pub use solution::Solution;

@@ -72,6 +72,9 @@ pub struct Round {
     /// The key of the chosen answer.
     pub guess: String,
     pub is_right: bool,
+    /// Whether *Size it* has shown its outcome. It has no prediction then.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_known: bool,
     /// What happened, without a full stop. It is empty until the guess is judged.
     pub finding: String,
     /// The keys of the causes of that finding.
@@ -164,7 +167,10 @@ impl Round {
             (_, Stake::Fix) => FIX_POINTS,
             _ => self.fix_points(),
         };
-        (u32::from(self.is_right) + if holds { self.fix_points() } else { 0 }, 1 + most)
+        (
+            u32::from(self.is_right) + if holds { self.fix_points() } else { 0 },
+            u32::from(!self.is_known) + most,
+        )
     }
 
     /// “, after a hint and 2 failed checks”, or nothing.

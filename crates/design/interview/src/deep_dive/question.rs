@@ -56,6 +56,8 @@ pub struct Question {
     pub situation: String,
     pub ask: &'static str,
     pub choices: Vec<Choice>,
+    /// The keys of the choices that the candidate has seen to be false, or to be true.
+    pub shown: &'static [&'static str],
     pub stake: Stake,
     /// The design that runs, and how its size differs from the whole system's.
     pub text: Rc<str>,
@@ -166,7 +168,23 @@ impl Question {
             ),
         };
         let text = Design { places: subject.design.places.clone(), ..design.clone() }.text().into();
-        Question { scenario, load, title, situation, ask, choices, stake: Stake::Flat, text, share }
+        Question {
+            scenario,
+            load,
+            title,
+            situation,
+            ask,
+            choices,
+            shown: &[],
+            stake: Stake::Flat,
+            text,
+            share,
+        }
+    }
+
+    /// The choices that are still open. Without any, there is nothing to predict.
+    pub fn offered(&self) -> impl Iterator<Item = &Choice> {
+        self.choices.iter().filter(|choice| !self.shown.contains(&&*choice.key))
     }
 }
 

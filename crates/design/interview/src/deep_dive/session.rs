@@ -1,7 +1,7 @@
 //! A deep dive under way. Only its [`Progress`] is stored: all else is computed from that, and so survives a reload.
 
 use super::agenda;
-use super::answer::{self, Answer};
+use super::answer::{self, Answer, Exhibit};
 use super::check::{Check, Comparison, dollars};
 use super::grade::grade;
 use super::progress::{Mark, Phase, Progress, QUESTIONS_MAX, Repair, Round, Slo};
@@ -133,7 +133,12 @@ impl Session {
         }
         let earlier = progress.rounds[..progress.rounds.len().saturating_sub(1)].into();
         let first = Rc::new(read(if first.is_empty() { drawn } else { first })?);
-        let subject = Rc::new(Subject { first, earlier, ..Subject::new(problem, &design) });
+        let subject = Rc::new(Subject {
+            first,
+            sized: Rc::new(read(drawn)?),
+            earlier,
+            ..Subject::new(problem, &design)
+        });
         let mut session = Session { progress, text, subject, work: Work::default(), runs: 0 };
         session.poll();
         Ok(session)
@@ -216,19 +221,17 @@ impl Session {
     }
 
     pub fn apply(&mut self, command: Command) {
-        let choices = self.question().map_or(&[][..], |question| &question.choices);
+        let mut choices = self.question().into_iter().flat_map(Question::offered);
         let is_choice = match &command {
-            Command::Guess(key) => choices.iter().any(|choice| choice.key == *key),
+            Command::Guess(key) => choices.any(|choice| choice.key == *key),
             _ => false,
         };
+        drop(choices);
         let is_weak = self.answer().map(|answer| answer.defect.is_some());
-        // A sheet has no run to watch.
-        let has_run = self.question().is_some_and(|question| !question.scenario.is_full_size());
         let (work, Some(round)) = (&mut self.work, self.progress.rounds.last_mut()) else { return };
         match (command, round.phase, is_weak) {
             (Command::Guess(key), Phase::Predict, _) if is_choice => {
-                (round.guess, round.phase) =
-                    (key, if has_run { Phase::Watch } else { Phase::Answer })
+                (round.guess, round.phase) = (key, Phase::Watch)
             }
             (Command::Reveal, Phase::Watch, Some(_)) => round.phase = Phase::Answer,
             (Command::BeginFix, Phase::Answer, Some(true)) => round.phase = Phase::Fix,
@@ -300,11 +303,17 @@ impl Session {
                 ..Round::default()
             };
         }
+        if round.phase == Phase::Predict && question.offered().next().is_none() {
+            (round.phase, round.is_known) = (Phase::Watch, true);
+        }
         let asked = question.clone();
         let answer = self
             .work
             .answer
             .poll(|| Box::pin(async move { answer::find(&subject, &asked).await }))?;
+        if round.phase == Phase::Watch && matches!(answer.exhibit, Exhibit::Sheet(_)) {
+            round.phase = Phase::Answer;
+        }
         if round.phase != Phase::Predict && round.finding.is_empty() {
             round.is_right = answer.truths.contains(&round.guess);
             (round.finding, round.labs) = (answer.title.clone(), answer.labs.clone());

@@ -29,8 +29,9 @@ pub struct Subject {
     pub rules: Rc<Design>,
     /// It has no faults and no SLOs.
     pub design: Design,
-    /// The first drawing.
+    /// The first drawing, and the one that was handed in after *Size it*.
     pub first: Rc<Design>,
+    pub sized: Rc<Design>,
     pub earlier: Rc<[Round]>,
 }
 
@@ -40,7 +41,15 @@ impl Subject {
         // A model answer's own order of steps binds nobody.
         let observed = problem.rubric.is_none().then(|| with_needs(&rules, &rules)).flatten();
         let (rules, first) = (Rc::new(observed.unwrap_or(rules)), Rc::new(design.clone()));
-        Subject { trials: Trials::default(), problem, rules, design, first, earlier: Rc::default() }
+        Subject {
+            trials: Trials::default(),
+            problem,
+            rules,
+            design,
+            sized: first.clone(),
+            first,
+            earlier: Rc::default(),
+        }
     }
 
     pub fn with(&self, design: &Design) -> Subject {

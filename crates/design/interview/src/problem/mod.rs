@@ -6,10 +6,12 @@ mod reveals;
 mod rubric;
 #[cfg(test)]
 pub(crate) mod shipped;
-mod table;
+pub(crate) mod table;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use read::design_before;
+pub(crate) use reveals::slo_name;
 pub use rubric::{FollowUp, OwnQuestion, Rubric};
 
 use crate::task::{self, Gap};

@@ -13,7 +13,7 @@ use number_words::amount;
 const TOLERANCE: f64 = 0.05;
 
 /// The design that stands before a table.
-pub(super) fn design_before(table: &str, text: &str) -> Result<Design, Mistake> {
+pub(crate) fn design_before(table: &str, text: &str) -> Result<Design, Mistake> {
     let missing = || Mistake::new(format!("A problem needs the table “{table}” after its design."));
     Design::read(text.split_once(&format!("\n[{table}]\n")).ok_or_else(missing)?.0)
 }

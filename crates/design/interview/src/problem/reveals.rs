@@ -51,13 +51,18 @@ pub(super) fn requirements(Problem { design, scale, calls, .. }: &Problem) -> Ve
     all
 }
 
-fn slo(design: &Design, goal: Goal, bound: f64) -> Requirement {
-    let name = match goal {
-        Goal::P99(flow) | Goal::FlowAnswered(flow) => {
+/// The word for an SLO in a problem's file: “lost”, “p99 open”.
+pub(crate) fn slo_name(design: &Design, goal: Goal) -> String {
+    match goal {
+        Goal::P99(flow) | Goal::FlowAnswered(flow) | Goal::FlowLag(flow) => {
             [goal.key(), " ", &design.flows[usize::from(flow)].name].concat()
         }
         _ => goal.key().to_owned(),
-    };
+    }
+}
+
+fn slo(design: &Design, goal: Goal, bound: f64) -> Requirement {
+    let name = slo_name(design, goal);
     let mut figures = Vec::from_iter((bound > 0.0).then(|| goals::figure(goal, bound, bound)));
     if matches!(goal, Goal::Stale | Goal::Late) {
         let times = design.data.iter().map(|data| data.fresh);

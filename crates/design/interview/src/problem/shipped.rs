@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 const CATALOG: &str = "../catalog";
 
-fn file(folder: &str, name: &str) -> String {
+pub fn file(folder: &str, name: &str) -> String {
     fs::read_to_string(format!("{CATALOG}/{folder}/{name}.toml")).unwrap()
 }
 

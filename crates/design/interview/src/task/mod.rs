@@ -18,7 +18,7 @@ use number_words::count;
 pub fn bare(design: &Design) -> Design {
     let Design { components, data, endpoints, mut flows, run, places, notes, .. } = design.clone();
     for flow in &mut flows {
-        (flow.p99, flow.answered) = (None, None);
+        (flow.p99, flow.answered, flow.lag) = (None, None, None);
     }
     let run = Run { faults: Vec::new(), goals: Goals::default(), ..run };
     let mut bare =
@@ -72,7 +72,7 @@ pub fn judged(design: &Design, given: &Design) -> Design {
     let (mut judged, run) = (bare(design), rules(given).run);
     (judged.run.faults, judged.run.goals) = (run.faults, run.goals);
     for (flow, given) in judged.flows.iter_mut().zip(&given.flows) {
-        (flow.p99, flow.answered) = (given.p99, given.answered);
+        (flow.p99, flow.answered, flow.lag) = (given.p99, given.answered, given.lag);
     }
     judged.components.extend(missing_providers(design, given).into_iter().cloned());
     judged.adopt_needs(given);

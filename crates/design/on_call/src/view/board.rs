@@ -84,7 +84,7 @@ pub fn draw(
     choice: Option<(Option<Stop>, Callback<Stop>)>,
 ) -> Tag {
     let model = &reading.model;
-    let board = Board::endless(reading, &pins(&model.design), canvas);
+    let board = Board::endless(reading, &pins(&model.design), canvas, None);
     let nodes = &board.layout.nodes;
     let buttons = nodes.iter().filter_map(|node| {
         let ((chosen, choose), stop) = (choice.clone()?, stop(node)?);

@@ -114,23 +114,33 @@ pub fn judge(model: Simulation, task: Option<&str>, has_reruns: bool) -> Judgeme
 }
 
 pub fn chart(model: &Simulation, state: &State, line: &Line) -> SloChart {
-    let (quantity, mut series) = (line.goal.quantity().unwrap_or(Quantity::Answers), Vec::new());
-    for sample in &state.gauges.0.timeline.samples {
-        let (second, value) = (sample.end.div_ceil(SECOND) as usize, quantity.of(sample).max(0.0));
-        series.resize(second.max(series.len()), value);
-        series.last_mut().into_iter().for_each(|worst| *worst = value.max(*worst));
-    }
+    let quantity = line.goal.quantity().unwrap_or(Quantity::Answers);
+    let ((label, series), is_time) = (over_time(model, state, quantity), quantity.is_time());
+    let mut series = Vec::from_iter(series.iter().map(|value| value.max(0.0)));
     // The observer may find the first case only after the last request.
     let first_case = series.iter().position(|value| *value > 0.0).map_or(0, |nth| nth + 1);
     series.truncate(first_case.max(model.design.run.seconds as usize));
+    SloChart { slo: line.label.clone(), value: line.value.clone(), label, is_time, series }
+}
+
+/// The label of a quantity's chart, and its worst value in each second of a run. A second without a value has NaN.
+pub fn over_time(model: &Simulation, state: &State, quantity: Quantity) -> (String, Vec<f64>) {
+    let mut series = Vec::new();
+    for sample in &state.gauges.0.timeline.samples {
+        let (second, value) = (sample.end.div_ceil(SECOND) as usize, quantity.of(sample));
+        series.resize(second.max(series.len()), value);
+        series.last_mut().into_iter().for_each(|worst| *worst = value.max(*worst));
+    }
     let label = match quantity {
         Quantity::P99(Some(flow)) => {
             format!("{}: {}", plain(model.flow_name(flow)), quantity.name())
         }
         Quantity::Failures => "failed requests a second".to_owned(),
+        Quantity::Calls(component) => {
+            format!("calls a second to {}", plain(model.component_name(component)))
+        }
         Quantity::Answers => "responses a second".to_owned(),
         _ => quantity.name().to_owned(),
     };
-    let is_time = matches!(quantity, Quantity::P99(_) | Quantity::OldestJob);
-    SloChart { slo: line.label.clone(), value: line.value.clone(), label, is_time, series }
+    (label, series)
 }

@@ -10,7 +10,7 @@ mod violation;
 mod witness;
 
 pub use early_stop::{EarlyStop, WARM_UP};
-pub use judgement::{Explanation, JudgedSlo, Judgement};
+pub use judgement::{Explanation, JudgedSlo, Judgement, over_time};
 pub use observation::{Counts, Observation, Second, Usage, Violation};
 pub use runner::{Method, Runner, Trial};
 pub(crate) use slack::{Safeguards, strip_safeguards};

@@ -27,7 +27,8 @@ use whiteboard_picture::draw::size::Measured;
 use whiteboard_player::controls::{Frames, listen_to_space};
 use yew::prelude::*;
 
-const STYLES: [&str; 6] = [
+const STYLES: [&str; 7] = [
+    whiteboard_picture::draw::STYLE,
     whiteboard_editor::STYLE,
     surface::STYLE,
     dialog::STYLE,
@@ -40,6 +41,7 @@ const NOTICE_MS: u32 = 4_000;
 const PLAYS: &str =
     ":is(body, main):not(:has(.review)), .own-work :is([type=range], h2, .wb-board > svg *)";
 
+/// The page. Its context must have a `WorkerSpawner`.
 pub fn draw(props: Props) -> Html {
     STYLES.into_iter().for_each(props.host.adopt_style);
     html!(<Page ..props />)
@@ -65,6 +67,8 @@ struct Page {
     notice: Option<(Notice, Option<Timeout>)>,
     is_still: bool,
     frames: Frames,
+    /// When a frame last had a picture.
+    drawn_ms: f64,
     size: Measured,
     shared: SharedState,
     callbacks: Callbacks,
@@ -110,7 +114,8 @@ impl Component for Page {
             traces: None,
             notice: None,
             is_still: (host.prefers_stillness)(),
-            frames: Frames::default(),
+            frames: Frames::new(true),
+            drawn_ms: 0.0,
             size: Measured::default(),
             _status: shared.get::<Hub>().status.listen(send.reform(Msg::EditorShows)),
             shared,

@@ -7,11 +7,14 @@ use design::edit::Thing;
 use design_sim::case::SECOND;
 use design_sim::live::{Applied, Fault};
 use design_sim::plan::{ComponentId, FlowId};
+use lab_kit::web::browser::now_ms;
 use std::rc::Rc;
 use whiteboard_editor::viewpoint::Menu;
 
 /// The run has new figures so often.
 const TICK: u64 = SECOND / 10;
+/// A picture costs as much as thousands of requests. So a run on its way to a distant moment has few.
+const SEEK_PICTURE_MS: f64 = 250.0;
 
 impl Page {
     /// The run waits during a review, which needs the cores.
@@ -24,8 +27,14 @@ impl Page {
     /// Says whether there is a new picture.
     pub(super) fn play_frame(&mut self) -> bool {
         let before = self.run.live.now();
-        self.frames.take(true).into_iter().for_each(|seconds| self.run.advance(seconds));
+        let seconds = self.frames.take(self.run.live.has_work());
+        seconds.into_iter().for_each(|seconds| self.run.advance(seconds));
         self.request_frame();
+        if seconds.is_none() || self.run.is_seeking() && now_ms() < self.drawn_ms + SEEK_PICTURE_MS
+        {
+            return false;
+        }
+        self.drawn_ms = now_ms();
         let has_news = self.run.live.now() / TICK != before / TICK || !self.run.needs_frames();
         if has_news {
             self.update_charts();

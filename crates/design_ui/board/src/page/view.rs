@@ -6,9 +6,10 @@ use crate::dialogs::Modal;
 use crate::header::Header;
 use crate::message::{FileMsg, Msg, Notice, button};
 use crate::{start, transport};
-use design_catalog::problems::rules;
 use design_sim::live::Fault;
-use whiteboard_editor::traces::Import;
+use lab_kit::apart;
+use web_sys::File;
+use whiteboard_editor::traces::{Import, Next};
 use whiteboard_editor::{Editor, surface};
 use whiteboard_picture::draw::stage::Shared;
 use whiteboard_review::page as review;
@@ -27,7 +28,11 @@ impl Page {
         };
         let review = tag!(div, class: "own-review", hidden: !is_reviewing).maybe(self.review());
         let import = self.traces.clone().map(|file| {
-            html!(<Import {file} on_end={send.reform(|end| Msg::File(FileMsg::Imported(end)))} />)
+            let on_end = send.reform(|end| Msg::File(FileMsg::Imported(end)));
+            apart!(page_import, (file, on_end), |(file, on_end): (
+                File,
+                Callback<Option<(String, Next)>>
+            )| html!(<Import {file} {on_end} />))
         });
         let main = tag!(main, id: "main", tabindex: "-1", class: "own-board", "data-empty": run.is_empty(), "data-review": is_reviewing)
             .node_ref(self.size.node.clone())
@@ -84,7 +89,6 @@ impl Page {
                 is_shown: self.is_reviewing(),
                 requests: self.reviews,
                 exports: self.exports,
-                rules: review::Rules(rules),
                 address: self.address.review.0.clone(),
                 on_address: self.callbacks.on_address.clone(),
             })

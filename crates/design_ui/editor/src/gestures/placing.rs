@@ -3,7 +3,6 @@
 use design::{Design, PLACE_MAX};
 use design_sim::plan::Plan;
 use whiteboard_picture::graph::Thing;
-use whiteboard_picture::hops::Failovers;
 use whiteboard_picture::layout::{Area, Layout, Point, Sheet};
 use whiteboard_picture::places::{UNIT, pins};
 
@@ -54,20 +53,7 @@ pub fn pin_all(design: &mut Design, layout: &Layout) {
 
 /// The layout of a design that is not on the board, without its regions.
 pub fn layout(design: &Design) -> Layout {
-    let sheet = Sheet {
-        width: 0.0,
-        height: 0.0,
-        is_wide: true,
-        is_endless: true,
-        is_printed: false,
-        is_roomy: None,
-        has_waterfall: false,
-        only: None,
-        centre: None,
-        regions: 0,
-        failovers: Failovers::NONE,
-    };
-    Layout::new(&Plan::new(design, false, 1.0, None), sheet, &pins(design), &[])
+    Layout::new(&Plan::new(design, false, 1.0, None), Sheet::ENDLESS, &pins(design), &[])
 }
 
 impl Room {

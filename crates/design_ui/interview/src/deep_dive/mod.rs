@@ -14,12 +14,13 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use whiteboard_editor::focus;
 use whiteboard_editor::hub::Unfinished;
-use whiteboard_review::page::{self as review, Marks, Pool, Stage};
+use whiteboard_review::page::{self as review, Marks, Pool, Purpose, Stage};
+use widgets::diagram::Colour;
 use widgets::tag;
 use yew::prelude::*;
 
-pub static STYLES: &[&str] =
-    &[review::STYLES[0], review::STYLES[1], review::sizing::STYLE, include_str!("style.css")];
+pub const STYLE: &str = include_str!("style.css");
+pub static STYLES: &[&str] = &[review::STYLES[0], review::STYLES[1], review::sizing::STYLE, STYLE];
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -198,7 +199,13 @@ impl DeepDive {
             }
             _ => (None, None, priced_caption(&text)),
         };
-        let mut marks = Marks::None;
+        let limits =
+            session.answer().filter(|_| after.is_none()).and_then(|answer| answer.sheet.as_ref());
+        let limits = limits.iter().flat_map(|sized| &sized.sheet.limits);
+        let mut marks = Marks::Notes(
+            limits.map(|limit| (limit.component.clone(), "at a limit".to_owned())).collect(),
+            Colour::Lost,
+        );
         match (after.or(exhibit), question.filter(|question| !question.scenario.is_full_size())) {
             (Some(Exhibit::Sheet(result)), _) => {
                 return diagram::with_arithmetic(&result.sheet).into();
@@ -216,6 +223,7 @@ impl DeepDive {
                 if question.scenario == Scenario::Load && phase == Some(Phase::Predict) =>
             {
                 marks = Marks::Components {
+                    among: question.choices.iter().map(|choice| choice.key.clone()).collect(),
                     picked: self.picked.clone(),
                     on_pick: send.reform(Msg::Pick),
                 };
@@ -231,7 +239,7 @@ impl DeepDive {
         let fixed_name = if is_model { "The model answer" } else { "With the fix" };
         html! {
             <Stage {text} {replay} has_switch={fixed.is_some()} fixed={fixed.clone()} {fixed_name} {marks} {caption}
-                is_answer=true on_end={send.reform(|()| Msg::Do(Command::Reveal))} />
+                purpose={Purpose::Answer} on_end={send.reform(|()| Msg::Do(Command::Reveal))} />
         }
     }
 }

@@ -1,13 +1,15 @@
 //! The words and buttons of each phase.
 
 use super::{Msg, Props};
+use crate::parts::{change, figure, verdict};
 use design::Design;
 use design_interview::deep_dive::{
-    Answer, Command, Comparison, Phase, QUESTIONS_MAX, Question, Repair, Round, Session, Slo,
-    Stake, total,
+    Answer, Command, Comparison, Exhibit, Phase, QUESTIONS_MAX, Question, Repair, Round, Session,
+    Slo, Stake, total,
 };
 use lab_kit::measure::numbers::{count, counted};
 use whiteboard_editor::hub::Unfinished;
+use whiteboard_review::page::sizing;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Callback;
@@ -25,26 +27,13 @@ fn paragraph(class: &'static str, words: &str) -> Tag {
     tag!(p, class: class, hidden: words.is_empty()).text(words.to_owned())
 }
 
-fn verdict(is_good: bool, words: &str) -> Tag {
-    tag!(h3, class: if is_good { "tone-ok" } else { "tone-lost" })
-        .text([if is_good { "✓ " } else { "✕ " }, words].concat())
-}
-
 fn fold(summary: &'static str, is_open: bool, content: Tag) -> Tag {
     tag!(details, open: is_open).child(tag!(summary).text(summary)).child(content)
 }
 
 fn slos(all: &[Slo]) -> Tag {
-    tag!(ul, class: "dive-figures", "aria-label": "SLOs", hidden: all.is_empty()).children(
-        all.iter().map(|slo| {
-            let (tone, sign, name) =
-                if slo.is_met { ("tone-ok", "✓", "Met") } else { ("tone-lost", "✕", "Missed") };
-            tag!(li)
-                .child(tag!(i, class: tone, role: "img", "aria-label": name).text(sign))
-                .child(tag!(span).text(slo.label.clone()))
-                .child(tag!(b).text(slo.value.clone()))
-        }),
-    )
+    tag!(ul, class: "dive-figures", "aria-label": "SLOs", hidden: all.is_empty())
+        .children(all.iter().map(|slo| figure(Some(slo.is_met), &slo.label, slo.value.clone())))
 }
 
 pub fn failure(why: &str, send: &Callback<Msg>, on_done: &Callback<()>) -> Tag {
@@ -210,7 +199,7 @@ impl Sidebar<'_> {
     }
 
     fn choices(&self, question: &Question) -> Tag {
-        let choices = question.choices.iter().map(|choice| {
+        let choices = question.offered().map(|choice| {
             let key = choice.key.clone();
             let radio =
                 tag!(input, "type": "radio", name: "dive-choice").checked(key == self.picked);
@@ -233,14 +222,10 @@ impl Sidebar<'_> {
     fn comparison(&self, round: &Round, comparison: &Comparison) -> Tag {
         let is_model = round.repair == Repair::Explained;
         let shown = self.session.solution().filter(|_| round.repair != Repair::Fixed);
-        let figures = comparison.figures.iter().map(|[label, before, after]| {
-            let change = if before == after {
-                format!("still {after}")
-            } else {
-                format!("{before} → {after}")
-            };
-            tag!(li).child(tag!(span).text(label.clone())).child(tag!(b).text(change))
-        });
+        let figures = comparison
+            .figures
+            .iter()
+            .map(|[label, before, after]| figure(None, label, change(before, after)));
         tag!(div, class: "dive-result dive-text")
             .child(if shown.is_some() {
                 tag!(h3).text(if is_model { "How the model answer does it" } else { "One fix that passes" })
@@ -251,7 +236,7 @@ impl Sidebar<'_> {
                 shown
                     .iter()
                     .flat_map(|solution| &solution.changes)
-                    .map(|change| paragraph("", change)),
+                    .map(|edit| paragraph("", edit)),
             )
             .child(
                 tag!(ul, class: "dive-figures", "aria-label": "Before and after").children(figures),
@@ -337,6 +322,10 @@ impl Sidebar<'_> {
 }
 
 fn prediction(question: &Question, round: &Round) -> Tag {
+    if round.is_known {
+        return tag!(p)
+            .text("“Size it” has shown how this comes out, so there is nothing to predict.");
+    }
     let guess = question.choices.iter().find(|choice| choice.key == round.guess);
     tag!(dl, class: "dive-guess")
         .child(tag!(dt).text(format!("{} You said:", question.ask)))
@@ -349,19 +338,23 @@ fn result(question: &Question, round: &Round, answer: &Answer) -> Tag {
     let others = question
         .choices
         .iter()
-        .filter(|_| !is_listed)
+        .filter(|_| !is_listed && !round.is_known)
         .filter(|choice| choice.key != round.guess && answer.truths.contains(&choice.key));
     let others = Vec::from_iter(others.map(|choice| tag!(dd).text(choice.label.clone())));
     let term = (!others.is_empty())
         .then(|| tag!(dt).text(if round.is_right { "Also right:" } else { "The answer:" }));
+    let sheet = answer.sheet.as_ref().filter(|_| matches!(answer.exhibit, Exhibit::Run(_)));
     tag!(div, class: "dive-result dive-text")
-        .child(verdict(
-            round.is_right,
-            if round.is_right { "You predicted it" } else { "Not what you predicted" },
-        ))
+        .maybe((!round.is_known).then(|| {
+            verdict(
+                round.is_right,
+                if round.is_right { "You predicted it" } else { "Not what you predicted" },
+            )
+        }))
         .child(prediction(question, round).maybe(term).children(others))
         .child(tag!(h4).text(answer.title.clone()))
         .child(paragraph("", &answer.why))
         .child(slos(&answer.slos))
+        .maybe(sheet.map(|sized| fold("The arithmetic", false, sizing::arithmetic(&sized.sheet))))
         .child(fold("What was tried", false, tag!(small).text(answer.scope.clone())))
 }

@@ -93,7 +93,7 @@ impl Reading {
     /// The diagram of a design without a run.
     pub fn at_rest(model: Simulation) -> Reading {
         let state = State::new(&model.plan, 1);
-        let headline = Headline::of(&model, &state, None);
+        let headline = Headline::at_rest(&model);
         Reading { topic: Topic::Design, ..Reading::of_state(&model, &state, headline, 0.0) }
     }
 

@@ -80,6 +80,7 @@ fn Stage(props: &StageProps) -> Html {
         is_endless: false,
         is_printed: false,
         is_roomy: None,
+        room: None,
         has_waterfall: reading.topic != Topic::Diagram,
         only: (!shows_all && centre.is_none()).then_some(flow),
         centre,
@@ -146,9 +147,15 @@ impl Board {
             .pick(shape.at(1.0, 0.0).moved(-4.0, -11.0), shape.at(0.0, 0.5).moved(-12.0, 0.0))
     }
 
-    /// The diagram of all things, on a sheet without edges.
-    pub fn endless(reading: &Reading, pins: &[(Thing, Point)], canvas: Canvas) -> Board {
-        Board::whole(reading, pins, &reading.model.design.notes, canvas, false, None)
+    /// The diagram of all things, on a sheet without edges. See [`Sheet::room`].
+    pub fn endless(
+        reading: &Reading,
+        pins: &[(Thing, Point)],
+        canvas: Canvas,
+        room: Option<f64>,
+    ) -> Board {
+        let sheet = Sheet { room, ..endless_sheet(reading, canvas) };
+        Board::new(&reading.model.plan, sheet, pins, &reading.model.design.notes, canvas)
     }
 
     /// The same with the places and notes of a design that is being edited. See [`Sheet::is_roomy`].
@@ -158,37 +165,15 @@ impl Board {
         canvas: Canvas,
         is_roomy: Option<bool>,
     ) -> Board {
-        Board::whole(reading, &pins(design), &design.notes, canvas, false, is_roomy)
+        let sheet = Sheet { is_roomy, ..endless_sheet(reading, canvas) };
+        Board::new(&reading.model.plan, sheet, &pins(design), &design.notes, canvas)
     }
 
     /// The same for a document.
     pub fn printed(reading: &Reading, canvas: Canvas) -> Board {
-        let design = &reading.model.design;
-        Board::whole(reading, &pins(design), &design.notes, canvas, true, None)
-    }
-
-    fn whole(
-        reading: &Reading,
-        pins: &[(Thing, Point)],
-        notes: &[Note],
-        canvas: Canvas,
-        is_printed: bool,
-        is_roomy: Option<bool>,
-    ) -> Board {
-        let sheet = Sheet {
-            width: canvas.width,
-            height: canvas.height,
-            is_wide: canvas.is_wide,
-            is_endless: true,
-            is_printed,
-            is_roomy,
-            has_waterfall: false,
-            only: None,
-            centre: None,
-            regions: reading.model.design.run.regions.len() as RegionId,
-            failovers: reading.failovers,
-        };
-        Board::new(&reading.model.plan, sheet, pins, notes, canvas)
+        let (design, sheet) =
+            (&reading.model.design, Sheet { is_printed: true, ..endless_sheet(reading, canvas) });
+        Board::new(&reading.model.plan, sheet, &pins(design), &design.notes, canvas)
     }
 
     fn new(
@@ -205,6 +190,17 @@ impl Board {
         let has_handles = sheet.is_endless && !sheet.is_printed;
         let ways = layout.arrows.iter().map(|(_, corners)| way(corners)).collect();
         Board { layout, ways, payloads: Payloads::new(plan), canvas, has_handles }
+    }
+}
+
+fn endless_sheet(reading: &Reading, canvas: Canvas) -> Sheet {
+    Sheet {
+        width: canvas.width,
+        height: canvas.height,
+        is_wide: canvas.is_wide,
+        regions: reading.model.design.run.regions.len() as RegionId,
+        failovers: reading.failovers,
+        ..Sheet::ENDLESS
     }
 }
 

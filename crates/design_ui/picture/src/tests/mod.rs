@@ -27,6 +27,7 @@ const WIDE: Sheet = Sheet {
     is_endless: false,
     is_printed: false,
     is_roomy: None,
+    room: None,
     width: 700.0,
     height: 520.0,
     is_wide: true,

@@ -2,6 +2,7 @@
 
 use crate::player::{Clip, Player, Variant};
 use design_review::Playback;
+use design_sim::case::clock;
 use lab_kit::measure::numbers::count;
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Rect, Size, label};
@@ -18,8 +19,14 @@ fn series(clip: &Clip) -> &[f64] {
     if let Playback::Run { series, .. } = &clip.playback { series } else { &[] }
 }
 
-/// `colour` is that of the run as designed.
-pub fn draw(player: &Player, colour: Colour, fixed_name: &str, area: Rect, canvas: Canvas) -> Tag {
+/// `lines` has the name and the colour of both runs. The line of the run that plays ends at the second `drawn`.
+pub fn draw(
+    player: &Player,
+    lines: [(&str, Colour); 2],
+    drawn: f64,
+    area: Rect,
+    canvas: Canvas,
+) -> Tag {
     let track = player.track();
     let Playback::Run { fault, label: name, unit, series: shown, .. } = &player.clip().playback
     else {
@@ -52,7 +59,7 @@ pub fn draw(player: &Player, colour: Colour, fixed_name: &str, area: Rect, canva
     });
     // The names stand where the lines are furthest apart: that of the upper line above it, and the other below its
     // line.
-    let covered = (shown.len() as f64 * 90.0 / plot.width).ceil() as usize;
+    let covered = (shown.len() as f64 * 120.0 / plot.width).ceil() as usize;
     let range = |values: &[f64], end: usize| {
         let under = values.iter().take(end).skip(end.saturating_sub(covered + 1));
         under.fold((most, 0.0_f64), |(low, high), value| (low.min(*value), high.max(*value)))
@@ -63,31 +70,46 @@ pub fn draw(player: &Player, colour: Colour, fixed_name: &str, area: Rect, canva
     };
     let end = (covered..=shown.len()).max_by_key(gap).unwrap_or(shown.len());
     let is_fix_above = !fixed.is_empty() && range(fixed, end).1 >= range(designed, end).1;
-    let line = |values: &[f64], class: &'static str, words: &str, colour, is_above| {
-        let mut line = path(&[('M', &[plot.x, place(0.0, *values.first()?).y])]);
-        for (second, value) in (1..).zip(values) {
-            let at = place(f64::from(second), *value);
-            command(&mut line, 'L', &[at.x, at.y]);
+    let line = |values: &[f64], variant: Variant, is_above| {
+        let (words, colour) = lines[variant as usize];
+        let seconds = if variant == player.variant { drawn as usize } else { usize::MAX };
+        let (mut line, mut has_gap) = (String::new(), true);
+        for (second, value) in
+            (0..).zip(values.first().into_iter().chain(values)).take(seconds.saturating_add(1))
+        {
+            if !value.is_nan() {
+                let at = place(f64::from(second), *value);
+                command(&mut line, if has_gap { 'M' } else { 'L' }, &[at.x, at.y]);
+            }
+            has_gap = value.is_nan();
         }
         let (value, down) =
             if is_above { (range(values, end).1, -12.0) } else { (range(values, end).0, 12.0) };
-        let words = label(place(end as f64, value).moved(0.0, down), words)
+        let name = label(place(end as f64, value).moved(0.0, down), words.to_ascii_lowercase())
             .end()
             .bold()
             .halo()
             .colour(colour);
-        Some(tag!(g).child(tag!(path, class: class, d: line)).child(words))
+        let class =
+            [["review-designed ", "review-fixed "][variant as usize], colour.class()].concat();
+        let name = (!words.is_empty() && seconds >= end).then_some(name);
+        (!values.is_empty()).then(|| tag!(g).child(tag!(path, class: class, d: line)).maybe(name))
     };
     let now = track.reached();
     let value = shown.get((now as usize).saturating_sub(1)).copied().unwrap_or_default();
     let figure = label(
         canvas.pick(Place::new(24.0, 44.0), Place::new(plot.right(), 15.0)),
-        format!("{} {unit}", count(value as u64)),
+        if value.is_nan() {
+            "no answer".to_owned()
+        } else {
+            format!("{} {unit}", count(value as u64))
+        },
     )
     .size(Size::Large)
     .bold()
-    .colour(if player.variant == Variant::Fixed { Colour::Ok } else { colour });
-    let name = label(canvas.pick(Place::new(24.0, 68.0), Place::new(left, 15.0)), name.clone())
+    .colour(lines[player.variant as usize].1);
+    let name = format!("{name}, at {}", clock(now as u32));
+    let name = label(canvas.pick(Place::new(24.0, 68.0), Place::new(left, 15.0)), name)
         .start()
         .colour(Colour::Soft);
     let tick =
@@ -97,8 +119,8 @@ pub fn draw(player: &Player, colour: Colour, fixed_name: &str, area: Rect, canva
         .child(tag!(path, class: "hairline", d: path(&[('M', &[plot.x, plot.bottom()]), ('h', &[plot.width])])))
         .children([0.0, most].into_iter().filter(|_| canvas.is_wide).map(tick))
         .child(tag!(path, class: "review-playhead", d: path(&[('M', &[place(now, 0.0).x, plot.y]), ('v', &[plot.height])])))
-        .maybe(line(designed, "review-designed", "as designed", colour, !is_fix_above))
-        .maybe(line(fixed, "review-fixed", &fixed_name.to_ascii_lowercase(), Colour::Ok, is_fix_above))
+        .maybe(line(designed, Variant::Designed, !is_fix_above))
+        .maybe(line(fixed, Variant::Fixed, is_fix_above))
         .child(if canvas.is_wide { figure.start() } else { figure.end() })
         .child(name.within(canvas.pick(136.0, plot.width - 100.0), canvas.pick(3, 1)))
 }

@@ -12,9 +12,9 @@ mod stage;
 mod tools;
 
 pub use diagram::Marks;
-pub use panel::{Props, Rules};
+pub use panel::Props;
 pub use pool::{Pool, run_trial};
-pub use stage::Stage;
+pub use stage::{Purpose, Stage};
 
 use lab_kit::apart;
 use panel::Panel;

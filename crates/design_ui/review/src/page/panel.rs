@@ -42,21 +42,10 @@ pub struct Props {
     pub requests: u32,
     /// The number of times that the user has asked for the report as a file.
     pub exports: u32,
-    pub rules: Rules,
     /// The parts of the page's query that belong to the review, joined by `&`.
     pub address: String,
     /// Takes the new components, and whether they make an entry in the history.
     pub on_address: Callback<(String, bool)>,
-}
-
-/// Finds the design problem that a design names. A page has one such function.
-#[derive(Clone, Copy)]
-pub struct Rules(pub fn(&Design) -> Option<Design>);
-
-impl PartialEq for Rules {
-    fn eq(&self, _: &Rules) -> bool {
-        true
-    }
 }
 
 #[derive(Default)]
@@ -338,7 +327,7 @@ impl Panel {
                 Rc::new(move |trial| cache.get(trial)),
                 text,
                 if *is_graded { Scope::Findings } else { Scope::FindingsAndFixes },
-                ctx.props().rules.0,
+                design_catalog::problems::rules,
             ),
         };
         let (spawner, _) =

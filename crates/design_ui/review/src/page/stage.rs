@@ -1,4 +1,4 @@
-//! The picture of a review or a deep dive: the design with its marks, or a run with switch, chart and player.
+//! The picture of a review, a deep dive or a walkthrough: the design with its marks, or a run with switch, chart and player.
 
 use super::chart;
 use super::diagram::{self, Marks};
@@ -21,9 +21,32 @@ use widgets::tag::Tag;
 use yew::prelude::*;
 
 /// The elements on which Space plays and pauses.
-const PLAYS: &str = "body, main, .side, .own-review, .dive h2, .wb-player input, .review-finding[data-open] > button";
-/// The most real seconds of a run that answers a question.
-const ANSWER_SECONDS: f64 = 12.0;
+const PLAYS: &str = "body, main, .side, .own-review, .dive :is(h2, [tabindex='-1']), .wb-player input, .review-finding[data-open] > button";
+/// The least and the most real seconds of a run that answers a question.
+const ANSWER_SECONDS: (f64, f64) = (4.0, 12.0);
+/// The real seconds of a walkthrough's run.
+const STEP_SECONDS: f64 = 4.0;
+/// The second of a backdrop from which on it has figures, and so repeats.
+const WARM: f64 = 1.0;
+
+/// What a run is shown for.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub enum Purpose {
+    /// It proves a finding, whose harm is known.
+    #[default]
+    Finding,
+    /// It answers a question. So it plays fast, its chart grows with it, and it rests in its fault.
+    Answer,
+    /// The same, but faster. Whether its second run is a fix is part of the answer.
+    Step {
+        /// The second at which it rests.
+        rest: f64,
+        /// Whether it meets its SLOs, so that no component is to blame.
+        holds: bool,
+    },
+    /// It shows a design at work, in real time and without an end.
+    Backdrop,
+}
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -44,12 +67,18 @@ pub struct Props {
     pub on_switch: Callback<bool>,
     pub marks: Marks,
     pub caption: AttrValue,
-    /// Whether the run answers a question. It then plays fast, rests in its fault, and has a neutral colour.
     #[prop_or_default]
-    pub is_answer: bool,
+    pub purpose: Purpose,
     /// It is called when the playhead reaches the end.
     #[prop_or_default]
     pub on_end: Callback<()>,
+}
+
+impl Props {
+    /// Whether the user does not know yet how the run comes out.
+    fn is_open(&self) -> bool {
+        self.purpose != Purpose::Finding && !self.has_switch
+    }
 }
 
 #[derive(Default)]
@@ -76,6 +105,10 @@ impl Component for Stage {
     fn create(ctx: &Context<Self>) -> Stage {
         Stage {
             player: player(ctx.props()),
+            frames: Frames::new(matches!(
+                ctx.props().purpose,
+                Purpose::Step { .. } | Purpose::Backdrop
+            )),
             _keys: Some(listen_to_space(PLAYS, ctx.link().callback(|()| Msg::Toggle))),
             ..Stage::default()
         }
@@ -104,7 +137,10 @@ impl Component for Stage {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let was_playing = self.player.as_ref().is_some_and(|player| player.is_playing);
         match (msg, &mut self.player) {
-            (Msg::Resized, _) => self.size.measure(),
+            (Msg::Resized, _) => {
+                self.size.measure();
+                self.picture = None;
+            }
             (Msg::Frame, player) => {
                 let seconds = self.frames.take(player.as_ref().is_some_and(Player::is_behind));
                 let (Some(seconds), Some(player)) = (seconds, player) else {
@@ -113,7 +149,13 @@ impl Component for Stage {
                 };
                 player.advance(seconds, &Frames::budget());
                 let props = ctx.props();
-                if was_playing && player.is_at_end() && props.is_answer && !props.has_switch {
+                let has_ended = was_playing && player.is_at_end();
+                if props.purpose == Purpose::Backdrop && has_ended {
+                    player.play_from(WARM);
+                } else if props.is_open() && has_ended
+                    || matches!(props.purpose, Purpose::Step { .. }) && player.is_still
+                {
+                    player.furthest = f64::MAX;
                     props.on_end.emit(());
                     player.return_to_fault();
                 }
@@ -153,12 +195,11 @@ impl Component for Stage {
                 }
             });
         let words = words.or((!props.caption.is_empty()).then(|| props.caption.to_string()));
-        let colour = if props.is_answer && !props.has_switch { Colour::Ink } else { Colour::Lost };
         stage
             .child(switch(ctx, player))
             .maybe(words.map(|words| caption.text(words)))
             .child(diagram)
-            .child(self.evidence(player, reading, colour, props.fixed_name))
+            .child(self.evidence(player, reading, props))
             .child(self.transport(ctx, player))
             .into()
     }
@@ -185,7 +226,7 @@ impl Stage {
     /// Reads the moment that is shown. The layout stays for as long as it fits.
     fn read(&mut self, props: &Props) {
         let reading = match &self.player {
-            Some(player) => Some(reading(player)),
+            Some(player) => Some(reading(player, props.purpose)),
             None => Simulation::of_text(&props.text).ok().map(Reading::at_rest),
         };
         let (canvas, before) = (self.canvas(), self.picture.take());
@@ -200,28 +241,36 @@ impl Stage {
                 // Things stand where the user has put them, whatever a finding's file says.
                 let places = Design::read(&props.text).map(|own| own.places).unwrap_or_default();
                 let placed = Design { places, ..Design::clone(&reading.model.design) };
-                let board = Board::endless(&reading, &pins(&placed), canvas);
+                let board = Board::endless(
+                    &reading,
+                    &pins(&placed),
+                    canvas,
+                    Some(self.size.area.width - diagram::MARGINS),
+                );
                 (reading, board)
             }
         });
     }
 
     /// The chart of a run, or the requests of a counterexample.
-    fn evidence(
-        &self,
-        player: &Player,
-        reading: &Reading,
-        colour: Colour,
-        fixed_name: &str,
-    ) -> Tag {
+    fn evidence(&self, player: &Player, reading: &Reading, props: &Props) -> Tag {
         let (canvas, is_by_steps) = (self.canvas(), player.track().is_by_steps());
-        let height =
-            if player.designed.track().is_by_steps() { 240.0 } else { canvas.pick(190.0, 150.0) };
+        let height = if player.designed.track().is_by_steps() {
+            240.0
+        } else {
+            canvas.pick(if props.is_open() { 160.0 } else { 190.0 }, 150.0)
+        };
         let area = Rect { height, ..self.size.area };
+        let lines = match (props.is_open(), player.fixed.is_some()) {
+            (false, _) => [("as designed", Colour::Lost), (props.fixed_name, Colour::Ok)],
+            (true, true) => [("before", Colour::Soft), (props.fixed_name, Colour::Lock)],
+            (true, false) => [("", Colour::Ink); 2],
+        };
+        let drawn = if props.is_open() { player.furthest } else { f64::MAX };
         tag!(svg, class: "picture review-evidence", role: "group", "aria-label": if is_by_steps { "Trace" } else { "Chart" }, height: height)
             .maybe(area.is_seen().then(|| match is_by_steps {
                 true => waterfall::draw(reading, waterfall::subject(reading, 0), area, canvas),
-                false => chart::draw(player, colour, fixed_name, area, canvas),
+                false => chart::draw(player, lines, drawn, area, canvas),
             }))
     }
 
@@ -238,17 +287,22 @@ impl Stage {
     }
 }
 
-fn reading(player: &Player) -> Reading {
+fn reading(player: &Player, purpose: Purpose) -> Reading {
     match &player.clip().source {
         Source::Steps(steps) => Reading::of(&steps.frame(), Topic::Run),
         Source::Load(run) => {
             let (model, state) = (&run.incident.model, &run.incident.state);
-            Reading::of_state(
-                model,
-                state,
-                Headline::of(model, state, None),
-                player.track().reached(),
-            )
+            let seconds = player.track().reached();
+            if !matches!(purpose, Purpose::Backdrop | Purpose::Step { holds: true, .. }) {
+                return Reading::of_state(model, state, Headline::of(model, state, None), seconds);
+            }
+            // A harm that no SLO forbids yet, or the mark of the busiest component, would give the next answer away.
+            let mut reading =
+                Reading::of_state(model, state, Headline::of_present(model, state), seconds);
+            let gauges = Rc::make_mut(&mut reading.gauges);
+            gauges.bottleneck = None;
+            gauges.total.flows.iter_mut().for_each(|flow| flow.partial = 0);
+            reading
         }
     }
 }
@@ -258,11 +312,23 @@ fn player(props: &Props) -> Option<Player> {
     let is_still = query.ok().flatten().is_some_and(|query| query.matches());
     let mut player = Player::new(props.replay.as_ref()?, is_still).ok()?;
     player.take_fix(props.fixed.as_deref());
-    if props.is_answer {
-        player.seconds_max = ANSWER_SECONDS;
-    }
-    if props.is_answer || props.with_fix == Some(true) {
+    if props.purpose != Purpose::Finding || props.with_fix == Some(true) {
         player.show(Variant::Fixed);
+    }
+    let length = player.track().end();
+    match props.purpose {
+        Purpose::Finding => {}
+        Purpose::Answer => {
+            player.speed = player.speed.clamp(length / ANSWER_SECONDS.1, length / ANSWER_SECONDS.0)
+        }
+        Purpose::Step { rest, .. } if is_still => player.seek(rest),
+        Purpose::Step { rest, .. } => {
+            (player.speed, player.in_fault) = (length / STEP_SECONDS, Some(rest))
+        }
+        Purpose::Backdrop => {
+            player.speed = 1.0;
+            player.play_from(if is_still { length } else { WARM });
+        }
     }
     Some(player)
 }

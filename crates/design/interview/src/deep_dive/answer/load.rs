@@ -132,6 +132,7 @@ pub async fn answer(subject: &Subject) -> Answer {
         ),
         slos: Vec::new(),
         exhibit: Exhibit::Run(replay),
+        sheet: None,
         caption: format!(
             "A run at {} today’s load{}",
             times(shown),

@@ -32,6 +32,8 @@ pub struct Answer {
     /// The verdict, if the question is on SLOs.
     pub slos: Vec<Slo>,
     pub exhibit: Exhibit,
+    /// The sizes, if the question is on the whole load.
+    pub sheet: Option<Rc<Confirmation>>,
     /// What the replay shows.
     pub caption: String,
     pub labs: Vec<String>,

@@ -70,6 +70,7 @@ pub async fn answer(subject: &Subject, question: &Question) -> Answer {
             .map(Slo::from)
             .collect(),
         exhibit: Exhibit::Run(Rc::new(before.replay.clone())),
+        sheet: None,
         caption: format!("One of {} runs. The SLOs count the worst", SEEDS.len()),
         labs: own.map_or_else(
             || subject.problem.labs.iter().take(2).cloned().collect(),

@@ -37,6 +37,11 @@ fn resume((problem, text): &(Rc<Problem>, String), progress: Progress) -> Sessio
 }
 
 fn guess_first(session: &mut Session) {
-    let key = session.question().unwrap().choices[0].key.clone();
-    play(session, &[Command::Guess(key), Command::Reveal, Command::BeginFix]);
+    let guess = session
+        .question()
+        .unwrap()
+        .offered()
+        .next()
+        .map(|choice| Command::Guess(choice.key.clone()));
+    play(session, &Vec::from_iter(guess.into_iter().chain([Command::Reveal, Command::BeginFix])));
 }

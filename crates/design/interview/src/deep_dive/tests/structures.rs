@@ -109,6 +109,25 @@ fn help_costs_points_and_a_repair_leaves_the_grade_of_the_first_drawing() {
 }
 
 #[test]
+fn what_sizing_has_shown_is_no_prediction_and_has_a_run_to_watch() {
+    let mut session = naive("tickets");
+    guess_first(&mut session);
+    play(&mut session, &[Command::Next]);
+    assert!(session.question().unwrap().scenario.is_full_size());
+    assert_eq!(session.phase(), Some(Phase::Watch));
+    assert!(matches!(session.answer().unwrap().exhibit, Exhibit::Run(_)));
+    play(&mut session, &[Command::Guess("limit".into()), Command::Reveal]);
+    let round = session.round().unwrap();
+    assert_eq!((round.is_known, &*round.guess, round.score()), (true, "", (0, 3)));
+
+    // Of a design that holds, only the cost beside the model answer's is open.
+    let problem = shipped::problem("short-links");
+    let session = resume(&(problem.clone(), problem.answer.write()), Progress::default());
+    let open = session.question().unwrap().offered().map(|choice| &*choice.key);
+    assert_eq!(std::collections::BTreeSet::from_iter(open), ["costly", "none"].into());
+}
+
+#[test]
 fn the_model_answer_is_shown_and_replaces_nothing() {
     let mut session = naive("two-regions");
     let drawn = session.text().clone();

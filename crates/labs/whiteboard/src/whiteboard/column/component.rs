@@ -208,7 +208,6 @@ impl Component for Column {
                 is_shown: self.tab == Tab::Review,
                 requests: self.reviews,
                 exports: 0,
-                rules: review::page::Rules(problems::rules),
                 address: String::new(),
                 on_address: Callback::noop(),
             })

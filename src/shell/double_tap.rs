@@ -10,8 +10,8 @@ use web_sys::{Element, MouseEvent};
 const DOUBLE_TAP_MS: u32 = 500;
 /// Two taps at most so many pixels apart are in the same place.
 const NEAR: i32 = 24;
-/// The buttons that change a run, and those of the story and of a lesson's figure.
-const BUTTONS: &str = ":is(.play-step, .play-outcome, .actions, .figure-keys, .guesses, \
+/// The buttons that change a run, and those of the story, of a walkthrough and of a lesson's figure.
+const BUTTONS: &str = ":is(.play-step, .play-outcome, .actions, .figure-keys, .guesses, .walk, \
                        .guide:is([data-kind=story], [data-kind=ask], [data-kind=end])) button";
 
 /// A press by mouse or finger.
@@ -48,7 +48,7 @@ fn button_of(element: Element) -> Option<Element> {
 }
 
 /// Guards the page's buttons while the listener lives.
-pub(super) fn listen() -> EventListener {
+pub fn listen() -> EventListener {
     let mut latest: Option<Tap> = None;
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(&browser::window(), "click", options, move |event| {
