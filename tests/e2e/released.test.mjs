@@ -118,7 +118,7 @@ test("the board's designs, a script and interviews of format 2 open whole", asyn
   await page.evaluate((all) => Object.assign(localStorage, all), storage);
 
   await loadAnew(page, site, "#/interview");
-  await page.getByRole("link", { name: /^Payment service/ }).click();
+  await page.getByRole("link", { name: "Mock interview: Payment service" }).click();
   await see(page, /1 of 20.*1 of 13/s);
   await page.goto(`${site}#/interview/mock/rate-limiter`);
   await page.waitForFunction(() => [...document.querySelectorAll(".mock input")].some(({ value }) => value === "64 M"));

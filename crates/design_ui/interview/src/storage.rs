@@ -130,7 +130,7 @@ mod tests {
 
     #[test]
     fn only_starting_over_replaces_what_cannot_be_read() {
-        for text in ["{", r#"{"format":4}"#] {
+        for text in ["{", r#"{"format":5}"#] {
             let (store, mut tab) = (Memory::default(), Kept::default());
             store.set(KEY, text).unwrap();
             tab.load(&store, "feed");

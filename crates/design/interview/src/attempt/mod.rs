@@ -3,7 +3,8 @@
 //! The browser stores it as JSON, and a report's link carries the same. Keep the names of all fields, and give a new
 //! field a default. A key that the problem does not have is ignored. All formats have the same fields, and an attempt
 //! keeps its format and its rules. Format 1 has a share of the load, a budget, and a quiz on the calls. Format 2 needs
-//! no load balancer, and each line of its grade charges all that it finds.
+//! no load balancer, and each line of its grade charges all that it finds. Up to format 3, a prediction may ask
+//! for what *Size it* has shown.
 
 #[cfg(test)]
 mod tests;

@@ -31,7 +31,7 @@ fn format_1_keeps_every_field() {
 #[test]
 fn an_attempt_keeps_its_format_and_a_new_one_has_the_latest() {
     let stored = |attempt: Attempt| Attempt::read(&attempt.for_link().write()).unwrap().format();
-    assert_eq!([Attempt::read(r#"{"format":2}"#).unwrap(), Attempt::default()].map(stored), [2, 3]);
+    assert_eq!([Attempt::read(r#"{"format":2}"#).unwrap(), Attempt::default()].map(stored), [2, 4]);
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn a_damaged_or_newer_text_is_refused() {
     {
         assert_eq!(Attempt::read(text), Err("its text is damaged"));
     }
-    assert!(Attempt::read(r#"{"format":4}"#).unwrap_err().contains("newer"));
+    assert!(Attempt::read(r#"{"format":5}"#).unwrap_err().contains("newer"));
 }
 
 #[test]

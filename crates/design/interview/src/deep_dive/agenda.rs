@@ -54,8 +54,10 @@ fn is_new(subject: &Subject, key: &str) -> bool {
 async fn shown_by_sizing(subject: &Subject) -> &'static [&'static str] {
     let (sized, now) =
         (FullSize::of(&subject.with(&subject.sized)).await, FullSize::of(subject).await);
+    let outcome =
+        |full: &FullSize| (full.failure(), full.run.sheet.limits.first().map(|limit| limit.fix));
     match now.ratio {
-        _ if sized.failure() != now.failure() => &[],
+        _ if outcome(&sized) != outcome(&now) => &[],
         Some(_) => &[LIMIT, SLOW],
         None => &[LIMIT, SLOW, COSTLY, NONE],
     }
@@ -77,7 +79,11 @@ async fn by_rubric(subject: &Subject, rubric: &Rubric, stored: &str) -> Option<Q
     if let Some(own) = rubric.questions.get(earlier.len())
         && (earlier.len() < 2 || is_news(FullSize::of(subject).await))
     {
-        let shown = if own.is_load() { shown_by_sizing(subject).await } else { &[] };
+        let shown = if own.is_load() && subject.problem.format >= 4 {
+            shown_by_sizing(subject).await
+        } else {
+            &[]
+        };
         return Some(Question { shown, ..ask(Scenario::Own(own.clone()), 1.0)? });
     }
     if earlier.iter().any(|round| round.stake == Stake::Nothing) {

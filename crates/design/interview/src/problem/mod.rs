@@ -21,7 +21,7 @@ use design_sim::goals::Goal;
 pub const SECONDS_A_DAY: f64 = 86_400.0;
 
 /// The format of new attempts, which chooses their rules.
-pub(crate) const FORMAT: u32 = 3;
+pub(crate) const FORMAT: u32 = 4;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Problem {

@@ -30,8 +30,9 @@ impl Page {
         let seconds = self.frames.take(self.run.live.has_work());
         seconds.into_iter().for_each(|seconds| self.run.advance(seconds));
         self.request_frame();
-        if seconds.is_none() || self.run.is_seeking() && now_ms() < self.drawn_ms + SEEK_PICTURE_MS
-        {
+        let is_early = seconds.is_none()
+            || self.run.is_seeking() && now_ms() < self.drawn_ms + SEEK_PICTURE_MS;
+        if is_early && self.run.needs_frames() {
             return false;
         }
         self.drawn_ms = now_ms();

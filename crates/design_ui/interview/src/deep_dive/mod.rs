@@ -239,7 +239,7 @@ impl DeepDive {
         let fixed_name = if is_model { "The model answer" } else { "With the fix" };
         html! {
             <Stage {text} {replay} has_switch={fixed.is_some()} fixed={fixed.clone()} {fixed_name} {marks} {caption}
-                purpose={Purpose::Answer} on_end={send.reform(|()| Msg::Do(Command::Reveal))} />
+                purpose={Purpose::Answer} has_answer={phase != Some(Phase::Watch)} on_end={send.reform(|()| Msg::Do(Command::Reveal))} />
         }
     }
 }

@@ -114,7 +114,9 @@ impl Sidebar<'_> {
                 .child(tag!(b).text(format!("{}: ", missed.topic)))
                 .child(tag!(span).text(missed.notes.join(" · ")))
         });
-        let is_open = self.session.phase() == Some(Phase::Predict);
+        let is_known = self.session.round().is_some_and(|round| round.is_known);
+        let is_open =
+            self.session.phase() == Some(if is_known { Phase::Watch } else { Phase::Predict });
         (!missed.is_empty()).then(|| {
             tag!(div, class: "dive-unasked").child(fold(
                 "You did not ask about…",

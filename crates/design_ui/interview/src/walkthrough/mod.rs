@@ -197,7 +197,7 @@ impl Page {
         let Exhibit { place, replay, changed, caption, purpose } = self.exhibit.as_ref()?;
         let (place, step) = (*place, self.walkthrough.steps.get(place.step));
         let marks = match (step, place.guess, place.choice) {
-            (Some(step), None, _) => {
+            (Some(step), None, _) if self.is_on_stage() => {
                 let among =
                     Rc::<[String]>::from_iter(step.guesses.iter().map(|guess| guess.key.clone()));
                 let guesses = among.clone();
@@ -222,7 +222,7 @@ impl Page {
         let text = Rc::<str>::from(&*changed.as_ref().unwrap_or(replay).text);
         Some(html! {
             <Stage {text} replay={replay.clone()} fixed={changed.clone()} fixed_name="With the change" has_switch=false {marks}
-                caption={caption.clone()} purpose={*purpose} on_end={ctx.link().callback(|()| Msg::Ended)} />
+                caption={caption.clone()} purpose={*purpose} has_answer={self.watched.contains(&(place.step, place.choice)) && place.guess.is_some()} on_end={ctx.link().callback(|()| Msg::Ended)} />
         })
     }
 }

@@ -69,6 +69,9 @@ pub struct Props {
     pub caption: AttrValue,
     #[prop_or_default]
     pub purpose: Purpose,
+    /// Whether the answer stands beside the run. Its chart is then whole, wherever the playhead is.
+    #[prop_or_default]
+    pub has_answer: bool,
     /// It is called when the playhead reaches the end.
     #[prop_or_default]
     pub on_end: Callback<()>,
@@ -155,7 +158,6 @@ impl Component for Stage {
                 } else if props.is_open() && has_ended
                     || matches!(props.purpose, Purpose::Step { .. }) && player.is_still
                 {
-                    player.furthest = f64::MAX;
                     props.on_end.emit(());
                     player.return_to_fault();
                 }
@@ -266,7 +268,7 @@ impl Stage {
             (true, true) => [("before", Colour::Soft), (props.fixed_name, Colour::Lock)],
             (true, false) => [("", Colour::Ink); 2],
         };
-        let drawn = if props.is_open() { player.furthest } else { f64::MAX };
+        let drawn = if props.is_open() && !props.has_answer { player.furthest } else { f64::MAX };
         tag!(svg, class: "picture review-evidence", role: "group", "aria-label": if is_by_steps { "Trace" } else { "Chart" }, height: height)
             .maybe(area.is_seen().then(|| match is_by_steps {
                 true => waterfall::draw(reading, waterfall::subject(reading, 0), area, canvas),

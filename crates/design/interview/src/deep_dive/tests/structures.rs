@@ -120,6 +120,14 @@ fn what_sizing_has_shown_is_no_prediction_and_has_a_run_to_watch() {
     let round = session.round().unwrap();
     assert_eq!((round.is_known, &*round.guess, round.score()), (true, "", (0, 3)));
 
+    let earlier =
+        Rc::new(Problem { format: 3, ..Problem::clone(&shipped::problem("short-links")) });
+    let session = resume(&(earlier.clone(), earlier.first.write()), Progress::default());
+    assert_eq!(
+        (session.phase(), session.question().unwrap().offered().count()),
+        (Some(Phase::Predict), 4)
+    );
+
     // Of a design that holds, only the cost beside the model answer's is open.
     let problem = shipped::problem("short-links");
     let session = resume(&(problem.clone(), problem.answer.write()), Progress::default());
