@@ -183,12 +183,6 @@ impl Player {
         self.is_playing = false;
     }
 
-    /// Moves the playhead, and plays on from there unless motion is reduced.
-    pub fn play_from(&mut self, position: f64) {
-        self.seek(position);
-        self.is_playing = !self.is_still;
-    }
-
     /// Goes back to where the harm shows, since all looks well after a recovery. It does so only once.
     pub fn return_to_fault(&mut self) {
         if let Some(position) = self.in_fault.take() {

@@ -154,7 +154,8 @@ impl Component for Stage {
                 let props = ctx.props();
                 let has_ended = was_playing && player.is_at_end();
                 if props.purpose == Purpose::Backdrop && has_ended {
-                    player.play_from(WARM);
+                    player.seek(WARM);
+                    player.is_playing = !player.is_still;
                 } else if props.is_open() && has_ended
                     || matches!(props.purpose, Purpose::Step { .. }) && player.is_still
                 {
@@ -329,7 +330,8 @@ fn player(props: &Props) -> Option<Player> {
         }
         Purpose::Backdrop => {
             player.speed = 1.0;
-            player.play_from(if is_still { length } else { WARM });
+            player.seek(if is_still { length } else { WARM });
+            player.is_playing = !is_still;
         }
     }
     Some(player)
