@@ -237,3 +237,9 @@ fn a_question_is_one_of_the_lab_and_brings_its_own_settings() {
         refused(&[&MOVED[..], &[flag, value]].concat(), b"", "cannot be used with");
     }
 }
+
+#[test]
+fn a_run_by_hand_is_swept_with_the_workload_of_its_lab() {
+    let plan = ["sweep", "merkle", "--seeds", "2", "--json"];
+    assert_eq!(sweep(&plan, &["--param", "by-hand=on"]).json(), sweep(&plan, &[]).json());
+}

@@ -67,7 +67,8 @@ impl Sweep {
                 _ => axes.push(Axis { dial, values }),
             }
         }
-        let recipe = more(recipe)?;
+        let mut recipe = more(recipe)?;
+        entry.leave_by_hand(&mut recipe);
         let length = self.length(entry, &recipe);
         Plan::new(recipe, length, axes, self.seeds, !self.no_laws).map_err(|why| match why {
             Unsound::Twice(dial) | Unsound::NoValues(dial) => named(dial, why),
