@@ -6,7 +6,9 @@ mod table;
 
 pub use table::{COLUMNS, cells, csv, reason, summary, verdict};
 
+use std::collections::BTreeMap;
 use std::fmt::{self, Display};
+use std::sync::{Arc, Mutex};
 
 use kernel::Recipe;
 use kernel::link::{self, Limits, Link, Notice, Short};
@@ -124,7 +126,12 @@ fn damaged(why: impl Display) -> Unjudged {
 pub struct Marker {
     lab: Option<&'static Entry>,
     code: Option<String>,
+    /// The rulings on the choices of a task. Each takes a search, and a class hands in the same few.
+    rulings: Arc<Mutex<BTreeMap<ChoiceKey, Ruling>>>,
 }
+
+/// All that the ruling on a choice depends on: the lab, and the parameters of the task and of the solution.
+type ChoiceKey = (&'static str, Vec<i64>, Vec<i64>);
 
 impl Marker {
     /// A marker for one task, given as its address or its code.
@@ -134,7 +141,7 @@ impl Marker {
     pub fn of_task(task: &str, lab: Option<&'static Entry>) -> Result<Marker, String> {
         let code = code(task).unwrap_or_else(|| task.to_owned());
         lab.map(|entry| Assignment::read(entry, &code)).transpose()?;
-        Ok(Marker { lab, code: Some(code) })
+        Ok(Marker { lab, code: Some(code), ..Marker::default() })
     }
 
     /// The mark of a solution's address.
@@ -182,7 +189,8 @@ impl Marker {
         let link = (!text.is_empty()).then(|| link::read(entry.params, entry.version, &text));
         let mut link = link.transpose().map_err(damaged)?;
         let recipe = link.as_ref().map_or(&start, |it| &it.recipe);
-        let mut judging = task.judging(entry, recipe);
+        let choice = task.is_choice().then(|| (slug, start.params.clone(), recipe.params.clone()));
+        let (mut judging, rulings) = (task.judging(entry, recipe), self.rulings.clone());
         let mut mark = move |ruling: Ruling| {
             // Moves that solve the task are a solution, whatever happened to the rest of the link.
             if let Some(link) = link.take().filter(|_| !ruling.outcome.is_solved()) {
@@ -193,7 +201,15 @@ impl Marker {
             let goals = listed.chain(ruling.words.iter().cloned()).collect();
             Ok(Mark::new(slug, &task, goals, ruling))
         };
-        Ok(Box::new(move || Some(judging.advance()?.map_err(damaged).and_then(&mut mark))))
+        Ok(Box::new(move || {
+            let rulings = || rulings.lock().expect("no thread panics while it holds the rulings");
+            let known = choice.as_ref().and_then(|choice| rulings().get(choice).cloned());
+            let ruling = known.map(Ok).or_else(|| judging.advance())?.map_err(damaged);
+            if let (Some(choice), Ok(ruling)) = (&choice, &ruling) {
+                rulings().insert(choice.clone(), ruling.clone());
+            }
+            Some(ruling.and_then(&mut mark))
+        }))
     }
 
     /// The task against which a link is judged.
@@ -246,4 +262,23 @@ fn check_whole(
         _ => matches!(notice, Notice::Differs { .. }),
     });
     changed.map_or(Ok(()), |notice| Err(damaged(notice)))
+}
+
+#[cfg(all(test, feature = "all-labs"))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_choice_is_searched_once_and_each_choice_keeps_its_verdict() {
+        let samples = include_str!("../../../../cli/tests/released/c9d8a648/tasks.tsv");
+        let links =
+            Vec::from_iter(samples.lines().skip(1).filter_map(|row| row.split('\t').nth(1)));
+        let (wrong, right) = (links[0], links[1]);
+        let marker = Marker::of_task(wrong, lab_of(wrong).and_then(Listing::here)).unwrap();
+        let verdicts = [wrong, right, wrong, right].map(|link| verdict(&marker.mark(link)));
+        assert_ne!(verdicts[0], verdicts[1]);
+        assert_eq!(verdicts[..2], verdicts[2..]);
+        assert!(marker.begin(right)().is_some(), "it needs no further step of a search");
+        assert_eq!(marker.rulings.lock().unwrap().len(), 2);
+    }
 }
