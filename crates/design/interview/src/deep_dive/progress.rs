@@ -72,9 +72,6 @@ pub struct Round {
     /// The key of the chosen answer.
     pub guess: String,
     pub is_right: bool,
-    /// Whether *Size it* has shown its outcome. It has no prediction then.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub is_known: bool,
     /// What happened, without a full stop. It is empty until the guess is judged.
     pub finding: String,
     /// The keys of the causes of that finding.
@@ -87,6 +84,9 @@ pub struct Round {
     pub granted: u32,
     /// The slugs of the labs that teach it.
     pub labs: Vec<String>,
+    /// Whether *Size it* has shown its outcome. It has no prediction then.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_known: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
