@@ -16,8 +16,9 @@ const site = process.env.FAULTLINE_URL;
 const WIDE = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };
 const INTERVIEW = "Prepare for an interview";
-const WAYS = [INTERVIEW, "Review a design", "Manual"];
-const MENU = ["On call", "Protocols", "Teach"];
+// The links in the head, and those in its menu. A phone has the manual in the menu.
+const WIDE_WAYS = [[INTERVIEW, "Review a design", "Manual"], ["On call", "Protocols", "Teach"]];
+const NARROW_WAYS = [[INTERVIEW, "Review a design"], ["On call", "Protocols", "Manual", "Teach"]];
 
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 const title = (page, name) => page.getByRole("heading", { level: 1, name, exact: true }).waitFor();
@@ -55,12 +56,13 @@ for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
     assert.ok(await isInView(page.locator(".drag-handle")));
     assert.ok(await isInView(page.getByLabel("Search the labs")));
     const inView = (links) => links.filter((link) => link.getBoundingClientRect().bottom <= innerHeight).map((link) => link.text);
-    assert.deepEqual(await page.locator("nav[aria-label=Site] a:visible").evaluateAll(inView), WAYS);
+    const [ways, menu] = viewport === WIDE ? WIDE_WAYS : NARROW_WAYS;
+    assert.deepEqual(await page.locator("nav[aria-label=Site] a:visible").evaluateAll(inView), ways);
     const shortcuts = await page.locator(".featured .use").evaluateAll(inView);
     assert.ok(shortcuts.length >= (viewport === WIDE ? PROTOTYPES.length : 4), shortcuts.join());
     await assertAccessible(page);
     await page.getByRole("button", { name: "More", exact: true }).click();
-    assert.deepEqual(await page.locator("nav[aria-label=Site] a:visible").evaluateAll(inView), [...WAYS, ...MENU]);
+    assert.deepEqual(await page.locator("nav[aria-label=Site] a:visible").evaluateAll(inView), [...ways, ...menu]);
     await assertAccessible(page);
     assert.equal(await link(page, "Protocols").getAttribute("href"), "#/lab/own-protocol?tab=play");
     await page.keyboard.press("Escape");

@@ -190,7 +190,11 @@ test("the interview keeps an unfinished text and note, and scores no older desig
   await press(tab, "Size it");
   await press(tab, "Start the deep dive");
   await tab.locator(".dive").getByRole("radio").first().check();
-  for (const name of ["Lock in and watch", "Show the answer", "Fix it"]) await press(tab, name);
+  await press(tab, "Lock in and watch");
+  await tab.locator(".dive:is([data-phase=watch], [data-phase=answer])").waitFor();
+  // The end of the replay shows the answer too, and then another button stands in that place.
+  await button(tab, "Show the answer").evaluateAll(([shown]) => shown?.textContent === "Show the answer" && shown.click());
+  await press(tab, "Fix it");
   await keepsMistake("Check");
   await until(() => button(tab, "Check").isEnabled());
   assert.deepEqual(complaints, []);
