@@ -50,7 +50,7 @@ impl Run {
         &self.0.model.design
     }
 
-    pub fn events(&self) -> u64 {
+    pub(super) fn events(&self) -> u64 {
         self.0.state.calendar.as_ref().map_or(0, |calendar| calendar.events)
     }
 
@@ -58,7 +58,7 @@ impl Run {
         goals::lines(&self.0.model, &self.0.state)
     }
 
-    pub fn slo(&self, name: &str) -> Option<Line> {
+    pub(super) fn slo(&self, name: &str) -> Option<Line> {
         self.slos().into_iter().find(|slo| slo_name(self.design(), slo.goal) == name)
     }
 
@@ -75,7 +75,7 @@ impl Run {
     }
 
     /// The component that was overloaded, or else the one at which the first miss has happened.
-    pub fn culprit(&self) -> Option<&str> {
+    pub(super) fn culprit(&self) -> Option<&str> {
         let Incident { model, state, .. } = &self.0;
         let overloaded = state.gauges.0.peak.as_ref().map(|peak| peak.bottleneck.component);
         Some(model.component_name(overloaded.or_else(|| causes::first(model, state)?.component)?))
