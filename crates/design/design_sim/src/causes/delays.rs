@@ -69,6 +69,9 @@ impl Case<'_> {
             Some((Waited::Table, _)) => {
                 format!("{who} waited {wait} for a locked table of {component}.")
             }
+            Some((Waited::Replica, _)) if bar.timing.is_cut_off => {
+                format!("A partition kept {component} from its replica, so {step} waited {wait}.")
+            }
             Some((Waited::Replica, _)) => {
                 format!("{who} waited {wait} for a dead synchronous replica of {component}.")
             }

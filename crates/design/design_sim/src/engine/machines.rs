@@ -307,7 +307,9 @@ impl Engine<'_> {
         let outcome = match op.action {
             _ if site.is_quorum && self.lacks_quorum(id) => Outcome::Dead,
             Action::Change(_) if self.must_sync(id) => {
-                if self.is_split(self.system.calls[id].machine) {
+                // A search has no time to wait in, and the partition of a live run may never end.
+                let primary = self.system.calls[id].machine;
+                if self.is_split(primary) && (self.plan.is_manual || self.holds_most(primary)) {
                     self.unlock(id);
                     return self.cut_off(id);
                 }

@@ -202,7 +202,9 @@ impl<'a> Engine<'a> {
     #[inline(always)]
     fn dispatch(&mut self, event: Event) {
         let controls = &self.system.controls.0;
-        if (controls.paused != 0 || !controls.stalls.0.is_empty()) && self.hold(event) {
+        let may_hold =
+            controls.paused != 0 || !controls.stalls.0.is_empty() || self.system.cut_off.0 != 0;
+        if may_hold && self.hold(event) {
             return;
         }
         match event {
@@ -252,6 +254,7 @@ impl<'a> Engine<'a> {
             Event::RollOn(machine) => self.roll_on(machine),
             Event::CheckRegions => self.check_regions(),
             Event::Redial(wait) => self.redial(wait),
+            Event::StopSync(primary) => self.stop_sync(primary),
             Event::Expel(replica) => self.stall(Stall::Replica(replica), false),
             Event::Flush(shard) => self.flush(shard),
             Event::Swap(machine) => self.swap(machine),

@@ -125,6 +125,22 @@ impl Engine<'_> {
             && self.replicas(primary).any(is_parted)
     }
 
+    /// Whether a partition makes the writes of a primary wait.
+    pub(super) fn is_stuck(&self, primary: MachineId) -> bool {
+        self.is_split(primary) && self.is_sync(primary)
+    }
+
+    fn stuck_primaries(&self) -> Vec<MachineId> {
+        let primaries = self.system.shards.iter().map(|shard| shard.primary);
+        primaries.filter(|primary| self.is_stuck(*primary)).collect()
+    }
+
+    /// A primary replicates asynchronously until its partition ends, as MySQL does.
+    pub(super) fn stop_sync(&mut self, primary: MachineId) {
+        self.release_held(primary);
+        self.system.controls.0.alone.0.push(primary);
+    }
+
     /// The number of writes that a partition keeps from their replicas, and of messages in outboxes.
     pub(super) fn stranded_writes(&self) -> usize {
         let shards = self.system.shards.iter().filter(|shard| self.is_split(shard.primary));
@@ -140,7 +156,16 @@ impl Engine<'_> {
     /// Cuts a region off from all others.
     pub fn partition(&mut self, region: RegionId, lasts: Option<u64>) {
         self.cancel_where(&|event| *event == Event::Heal(region));
+        let stuck_before = self.stuck_primaries();
         self.system.cut_off.0 |= 1 << region;
+        for primary in self.stuck_primaries() {
+            if let Some(timeout) = self.plan.site(self.plan.owner(primary)).sync_timeout
+                && !self.plan.is_manual
+                && !stuck_before.contains(&primary)
+            {
+                self.after(timeout, Event::StopSync(primary));
+            }
+        }
         self.facts.push(Fact::Partitioned(region));
         if let Some(lasts) = lasts.or(self.plan.is_manual.then_some(nanos(MANUAL_OUTAGE))) {
             self.after(lasts, Event::Heal(region));
@@ -158,10 +183,17 @@ impl Engine<'_> {
 
     pub fn heal(&mut self, region: RegionId) {
         self.cancel_where(&|event| *event == Event::Heal(region));
+        for primary in self.stuck_primaries() {
+            self.release_held(primary);
+        }
         self.system.cut_off.0 &= !(1 << region);
         self.facts.push(Fact::Healed(region));
         for shard in 0..self.system.shards.len() {
             let primary = self.system.shards[shard].primary;
+            if !self.is_split(primary) {
+                self.cancel_where(&|event| *event == Event::StopSync(primary));
+                self.system.controls.0.alone.0.retain(|other| *other != primary);
+            }
             if self.plan.site(self.plan.owner(primary)).spread > 1
                 && !self.system.machine(primary).is_dead
             {

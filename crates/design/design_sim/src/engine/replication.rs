@@ -31,6 +31,12 @@ impl Engine<'_> {
         self.copies(machine).filter(move |id| self.is_replica(*id, machine))
     }
 
+    /// Whether a primary's writes wait for its replicas.
+    pub(super) fn is_sync(&self, primary: MachineId) -> bool {
+        self.plan.site(self.plan.owner(primary)).is_sync
+            && !self.system.controls.0.alone.0.contains(&primary)
+    }
+
     /// A primary has committed a write. Its replicas have it at once, or get it from its log.
     pub(super) fn replicate(&mut self, primary: MachineId, record: LogRecord, is_lagging: bool) {
         let op = self.plan.op(record.op);

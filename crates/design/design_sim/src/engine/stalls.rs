@@ -1,4 +1,5 @@
-//! Calls that wait for the end of a fault: a pause, a frozen machine, a locked table, or a dead synchronous replica.
+//! Calls that wait for the end of a fault: a pause, a frozen machine, a locked table, or a synchronous replica that is
+//! dead or cut off.
 
 use super::Engine;
 use crate::plan::{ComponentId, MachineId};
@@ -72,9 +73,16 @@ impl Engine<'_> {
             {
                 Some(Waited::Table)
             }
-            Phase::Syncing if self.awaits_replica(call.machine) => Some(Waited::Replica),
+            Phase::Syncing if self.awaits_replica(call.machine) || self.is_stuck(call.machine) => {
+                Some(Waited::Replica)
+            }
             _ => None,
         }
+    }
+
+    /// Whether a machine of a live run keeps no further call.
+    pub(super) fn holds_most(&self, machine: MachineId) -> bool {
+        self.plan.is_endless() && self.system.machine(machine).held.0.len() >= HELD_MAX
     }
 
     /// Keeps an arrival or an end of work for later, if a fault holds it back. A paused queue still takes jobs.
@@ -89,12 +97,12 @@ impl Engine<'_> {
             || controls.is_frozen(machine);
         let is_held =
             (is_stopped || self.blocker(call).is_some()) && !self.system.machine(machine).is_dead;
-        let is_full =
-            self.plan.is_endless() && self.system.machine(machine).held.0.len() >= HELD_MAX;
-        if is_held && is_full && call.phase == Phase::Travelling {
+        let is_cut_off = call.phase == Phase::Syncing && self.is_stuck(machine);
+        if is_held && self.holds_most(machine) && call.phase == Phase::Travelling {
             self.reply(id, Outcome::Refused);
         } else if is_held {
             self.system.calls[id].timing.0.since = self.now;
+            self.system.calls[id].timing.0.is_cut_off |= is_cut_off;
             self.system.machine_mut(machine).held.0.push(event);
             self.cancel_statement(id);
         }

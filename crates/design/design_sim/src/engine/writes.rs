@@ -93,7 +93,7 @@ impl Engine<'_> {
     /// Whether a write has yet to wait for a synchronous replica.
     pub(super) fn must_sync(&self, id: CallId) -> bool {
         let call = &self.system.calls[id];
-        self.plan.site(self.plan.owner(call.machine)).is_sync
+        self.is_sync(call.machine)
             && (!self.plan.is_manual || self.is_split(call.machine))
             && call.phase == Phase::Served
             && (self.replicas(call.machine).next().is_some() || self.awaits_replica(call.machine))
@@ -183,7 +183,9 @@ impl Engine<'_> {
         let version = self.version(call, data).unwrap_or(0);
         let key = (!write.change.is_new && table.keys > 0).then_some(write.key);
         let is_lagging = site.stale_reads.0 > 0
-            || site.kind == Kind::Store && !site.is_sync && self.replicas(machine).next().is_some();
+            || site.kind == Kind::Store
+                && !self.is_sync(machine)
+                && self.replicas(machine).next().is_some();
         if call.is_job {
             self.note_lag(write.op, batch);
         }

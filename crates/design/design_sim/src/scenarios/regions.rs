@@ -26,14 +26,39 @@ fn each_crossing_costs_a_round_trip() {
 #[test]
 fn a_partition_stops_the_writes_that_need_the_other_region() {
     let fault = "'partition eu at 2s for 3s'";
-    for store in ["", ", homes = true, sync = true"] {
+    // A synchronous write of the partition's last second is answered in time.
+    for (store, share) in [("", 0.3), (", homes = true, sync = true", 0.205)] {
         let played = play(&saving(store, fault));
-        assert_near(played.share(Outcome::TimedOut), 0.3, 0.011);
+        assert_near(played.share(Outcome::TimedOut), share, 0.016);
         assert!(played.why(Goal::Answered).starts_with("A partition kept db"));
     }
     let played = play(&saving(", homes = true", fault));
     assert_eq!((played.share(Outcome::Done), played.harm().lost), (1.0, 0));
     assert!(played.state.system.shards.iter().all(|shard| shard.log.is_empty()));
+}
+
+#[test]
+fn a_synchronous_write_is_answered_when_its_partition_ends() {
+    let text = saving(", homes = true, sync = true", "'partition eu at 2s for 3s'");
+    let played = play(&edited(&text, "timeout = '1s'", "timeout = '5s'"));
+    assert_eq!((played.share(Outcome::Done), played.harm().lost), (1.0, 0));
+    // Thirty of the 100 writes wait for half of the partition, on average.
+    assert_near(played.mean_ms(), 510.0, 60.0);
+}
+
+#[test]
+fn after_its_sync_timeout_a_partitioned_primary_acknowledges_alone() {
+    let store = ", homes = true, sync = true, sync-timeout = '2s'";
+    // Only the writes of the first second wait for longer than their timeout, in each partition anew.
+    let played = play(&saving(store, "'partition eu at 1s for 3s', 'partition eu at 5s for 4s'"));
+    assert_near(played.share(Outcome::TimedOut), 0.2, 0.025);
+    assert_eq!(played.harm().lost, 0);
+    assert!(played.state.system.shards.iter().all(|shard| shard.log.is_empty()));
+    let lost = |second: u32| {
+        let faults = format!("'partition eu at 1s', 'kill region eu at {second}s'");
+        play(&saving(store, &faults)).harm().lost
+    };
+    assert!(lost(2) == 0 && lost(6) > 0);
 }
 
 #[test]

@@ -47,6 +47,8 @@ pub struct Controls {
     pub autoscalers: BTreeMap<ComponentId, Autoscaler>,
     pub stalls: Added<Vec<Stall>>,
     pub ejections: Added<Vec<Ejection>>,
+    /// The primaries that acknowledge alone, because a partition has outlasted their `sync-timeout`.
+    pub alone: Added<Vec<MachineId>>,
 }
 
 /// What holds back some calls of a component.

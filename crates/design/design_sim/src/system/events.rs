@@ -87,6 +87,8 @@ pub enum Event {
     Swap(MachineId),
     /// The session of a partition's dead consumer times out.
     Reassign(ComponentId, u16),
+    /// A primary stops waiting for a synchronous replica behind a partition.
+    StopSync(MachineId),
 }
 
 /// What a user does.
