@@ -197,7 +197,7 @@ impl OwnSlos {
             fault,
             label: chart.map(|chart| chart.label.clone()).unwrap_or_default(),
             unit: if chart.is_some_and(|chart| chart.is_time) { "ms" } else { "" },
-            series: chart.map(|chart| chart.series.clone()).unwrap_or_default(),
+            series: chart.map(|chart| chart.values()).unwrap_or_default(),
         }
     }
 }

@@ -97,7 +97,7 @@ impl Setup {
         let (label, unit, series) = match (&self.metric, chart) {
             (_, Some(chart)) => {
                 figure = (chart.slo.clone(), chart.value.clone());
-                (chart.label.clone(), if chart.is_time { "ms" } else { "" }, chart.series.clone())
+                (chart.label.clone(), if chart.is_time { "ms" } else { "" }, chart.values())
             }
             (Metric::Throughput(flow), _) => (
                 format!("{}: throughput", design.flows[*flow].name),

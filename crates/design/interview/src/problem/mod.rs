@@ -1,4 +1,4 @@
-//! A design problem: a task, and what an interviewer knows about it. `docs/interview.md` describes its file.
+//! A design problem: a task, and what an interviewer knows about it. `crates/kit/README.md` describes its file.
 
 mod format_1;
 mod read;

@@ -386,13 +386,13 @@ impl Finding {
 }
 
 /// The way to watch the file of a finding or a fix.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub enum Playback {
     Run {
         seed: u64,
         /// The seconds at which the fault begins and ends, and a few words for it.
         fault: Option<(u32, u32, String)>,
-        /// The label and the unit of a chart, and its value for each second.
+        /// The label and the unit of a chart, and its value for each second. A second without one has NaN.
         label: String,
         unit: &'static str,
         series: Vec<f64>,
@@ -400,4 +400,24 @@ pub enum Playback {
     /// Manual traffic with these recorded inputs. The harm shows at this step. The recorded inputs do not fit the fixed
     /// design.
     Counterexample { inputs: Vec<RecordedInput>, steps: u64 },
+}
+
+/// NaN equals NaN here, so that a page sees when a report has not changed.
+impl PartialEq for Playback {
+    fn eq(&self, other: &Playback) -> bool {
+        match (self, other) {
+            (
+                Playback::Run { seed, fault, label, unit, series },
+                Playback::Run { seed: a, fault: b, label: c, unit: d, series: e },
+            ) => {
+                (seed, fault, label, unit) == (a, b, c, d)
+                    && series.iter().map(|it| it.to_bits()).eq(e.iter().map(|it| it.to_bits()))
+            }
+            (
+                Playback::Counterexample { inputs, steps },
+                Playback::Counterexample { inputs: a, steps: b },
+            ) => (inputs, steps) == (a, b),
+            _ => false,
+        }
+    }
 }

@@ -118,3 +118,19 @@ fn a_price_has_the_latency_that_a_change_adds_and_no_noise() {
     let slower = added(5, 0, "200ms");
     assert!((slower - 460.0).abs() < 60.0, "{slower}");
 }
+
+#[test]
+fn a_second_without_a_response_is_a_gap_in_the_chart_of_a_p99() {
+    let text = "format = 1
+        components.api = { kind = 'service', threads = 1000 }
+        components.db = { kind = 'database' }
+        data.user = { keys = 100 }
+        endpoints.api.go = ['read user from db']
+        flows.go = { to = 'api.go', rate = 20, reads = 'user', p99 = '100ms' }
+        run = { seconds = 10, faults = ['pause db at 3s for 3s'] }";
+    let report = crate::review(text, crate::Scope::Findings).unwrap();
+    let finding = report.each_finding().find(|it| it.key == "slo p99 go").unwrap();
+    let crate::Playback::Run { series, .. } = &finding.playback else { panic!("it is a run") };
+    assert!(series[1] > 0.0 && series[4].is_nan(), "{series:?}");
+    assert_eq!(finding.playback, finding.playback.clone());
+}

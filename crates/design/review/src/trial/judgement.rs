@@ -50,8 +50,15 @@ pub struct SloChart {
     /// What the series shows.
     pub label: String,
     pub is_time: bool,
-    /// The worst value of each second.
-    pub series: Vec<f64>,
+    /// The worst value of each second. A second without a response has no latency.
+    pub series: Vec<Option<f64>>,
+}
+
+impl SloChart {
+    /// Its series, with NaN for a second without a value.
+    pub fn values(&self) -> Vec<f64> {
+        self.series.iter().map(|value| value.unwrap_or(f64::NAN)).collect()
+    }
 }
 
 /// Why a run misses its SLO, as a verdict says it.
@@ -116,10 +123,10 @@ pub fn judge(model: Simulation, task: Option<&str>, has_reruns: bool) -> Judgeme
 pub fn chart(model: &Simulation, state: &State, line: &Line) -> SloChart {
     let quantity = line.goal.quantity().unwrap_or(Quantity::Answers);
     let ((label, series), is_time) = (over_time(model, state, quantity), quantity.is_time());
-    let mut series = Vec::from_iter(series.iter().map(|value| value.max(0.0)));
     // The observer may find the first case only after the last request.
     let first_case = series.iter().position(|value| *value > 0.0).map_or(0, |nth| nth + 1);
-    series.truncate(first_case.max(model.design.run.seconds as usize));
+    let shown = series.into_iter().take(first_case.max(model.design.run.seconds as usize));
+    let series = shown.map(|value| (!value.is_nan()).then_some(value)).collect();
     SloChart { slo: line.label.clone(), value: line.value.clone(), label, is_time, series }
 }
 
