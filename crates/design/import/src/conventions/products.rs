@@ -63,7 +63,12 @@ pub fn named_in(text: &str) -> Option<Product> {
     words(text).take(8).filter_map(|word| look_up(PRODUCTS, word)).min_by_key(|it| *it == DATABASE)
 }
 
-/// The product of a component, if the component is used as that product's kind. Redis as a broker is a plain queue.
+/// Whether a broker is a partitioned log, whose consumers read in order. In any other, a free worker takes the next job.
+pub fn is_log(name: &str) -> bool {
+    ["kafka", "eventhubs", "pulsar", "rocketmq"].contains(&name)
+}
+
+/// The product of a component, if the component is used as that product's kind.
 pub fn in_design(name: &str, kind: Kind) -> Option<design::Product> {
     PRODUCTS.iter().find(|(product, _)| (product.name, product.kind) == (name, kind))?.0.in_design
 }

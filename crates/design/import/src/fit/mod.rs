@@ -144,7 +144,8 @@ impl Fit<'_> {
     fn component(&self, node: Node, notes: &mut Notes) -> Component {
         let traced = &self.system.components.all[node.index()];
         let (name, span) = (&traced.name, &self.system.spans[traced.span]);
-        let mut component = products::in_design(self.system.names.text(traced.label), node.kind())
+        let label = self.system.names.text(traced.label);
+        let mut component = products::in_design(label, node.kind())
             .map_or_else(|| Component::new(name, node.kind()), |product| product.component(name));
         // Programs that read an imported file know only the kinds.
         component.product = None;
@@ -152,6 +153,9 @@ impl Fit<'_> {
         if component.kind == Kind::Service && matches!(span.role, Role::Server | Role::Consumer) {
             let own = self.system.spans.iter().filter(|other| other.service == span.service);
             stacks::recognise(&mut component, own, &self.system.names);
+        }
+        if component.kind == Kind::Queue {
+            component.set(Setting::Ordered, products::is_log(label).into());
         }
         if holds_data(node) {
             component.set(Setting::Work, time(self.call_time(node) - self.network).as_micros());

@@ -423,7 +423,10 @@ fn a_product_keeps_its_behaviour_while_it_has_its_kind() {
         ("PRODUCER messaging.system=kafka", &[], "queue", false),
         ("PRODUCER messaging.system=aws_sqs", &[], "queue", true),
         ("PRODUCER messaging.system=rabbitmq", &[], "queue", true),
-        ("PRODUCER messaging.system=redis", &[], "queue", false),
+        ("PRODUCER messaging.system=redis", &[], "queue", true),
+        ("PRODUCER messaging.system=activemq", &[], "queue", true),
+        ("PRODUCER messaging.system=sidekiq", &[], "queue", true),
+        ("PRODUCER messaging.system=eventhubs", &[], "queue", false),
     ] {
         let trace = request("x", &[&format!("a.get {call}")]);
         let imported = corrected(&[&trace], corrections).unwrap();
