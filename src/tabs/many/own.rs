@@ -201,7 +201,7 @@ impl Own {
                 .text("These runs use generated data, and not yours."),
         ];
         // A mistake changes what the answer means, so it stands beside it.
-        let scope = Scope::of_runs(entry, &sheet.plan);
+        let scope = Scope::of_runs(entry, &sheet.plan, None);
         let (has_mistakes, mut scope) =
             (!scope.mistakes.is_empty(), Some(self.scope(props, &sheet.plan, &scope)));
         parts.notes.extend(scope.take_if(|_| has_mistakes));

@@ -37,6 +37,16 @@ fn results_are_those_of_the_golden_file() {
 }
 
 #[test]
+fn the_scope_has_the_size_of_loaded_data() {
+    let folder = tempfile::tempdir().expect("there is a folder");
+    let file = folder.path().join("ring.txt");
+    std::fs::write(&file, "[shards]\na\nb\nc\n[keys]\nuser:1\nuser:2\n").expect("it is written");
+    let name = file.to_str().expect("its name is text");
+    let out = sweep(&["sweep", "hash-ring", "--data", name], &["--seeds", "1"]).out;
+    assert!(out.contains("shards: 3 · keys: 2 ") && out.contains(": 1 run in "), "{out}");
+}
+
+#[test]
 fn a_file_takes_the_rows_and_the_terminal_the_report() {
     let folder = tempfile::tempdir().expect("there is a folder");
     let file = folder.path().join("results.csv");

@@ -12,7 +12,7 @@ use std::process::ExitCode;
 use kernel::link;
 use lab_kit::check::Small;
 use lab_kit::check::findings::{From, Order, Verdict};
-use lab_kit::check::scope::{Scope, default_limits};
+use lab_kit::check::scope::{Scope, default_limits, take_size};
 use lab_kit::{Data, Entry};
 
 use crate::faults::with_budget;
@@ -53,6 +53,7 @@ impl Request<'_> {
         for given in budgets {
             limits = with_budget(entry, limits, given)?;
         }
+        take_size(entry, data, &mut params);
         let step = if from == From::Start { 0 } else { read.playhead.step };
         let scope = Scope::of_search(entry, &params, small, &limits, step);
         let law = scope.target_law().filter(|_| budgets.is_empty());

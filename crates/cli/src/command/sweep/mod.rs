@@ -182,7 +182,7 @@ impl Sweep {
         let took = begun.elapsed();
 
         let sheet = Sheet::new(entry, &plan, &table, &*machine);
-        let other_scope = against.map(|plan| Scope::of_runs(entry, &plan));
+        let other_scope = against.map(|plan| Scope::of_runs(entry, &plan, parsed.as_ref()));
         let report = Report {
             sheet,
             other: other.as_ref(),

@@ -10,6 +10,7 @@ use kernel::{LawInfo, MetricInfo, decimal};
 use lab_kit::Data;
 use lab_kit::check::scope::Scope;
 use lab_kit::measure::sheet::Sheet;
+use number_words::counted;
 use serde_json::{Value, json};
 
 /// What a sweep found.
@@ -35,15 +36,16 @@ impl Report<'_> {
         let runs = plan.runs() * if self.other.is_some() { 2 } else { 1 };
         let seconds = self.took.as_secs_f64();
         let mut text = format!(
-            "{}: {runs} runs in {seconds:.2} s on {} threads, {:.0} per second\nseeds {} to {}{}\n",
+            "{}: {} in {seconds:.2} s on {}, {:.0} per second\nseeds {} to {}{}\n",
             entry.card.slug,
-            self.threads,
+            counted(runs, "run"),
+            counted(self.threads as u64, "thread"),
             runs as f64 / seconds.max(1e-9),
             plan.seed(0),
             plan.seed(plan.seeds() - 1),
             length(self),
         );
-        text += &scope::text(entry, &Scope::of_runs(entry, plan));
+        text += &scope::text(entry, &Scope::of_runs(entry, plan, self.data));
         if let Some(other) = &self.other_scope {
             text += &format!("the second setting:\n{}", scope::text(entry, other));
         }
@@ -192,7 +194,7 @@ impl Report<'_> {
             "end_us": (stop.at != kernel::Time::END).then_some(stop.at.as_micros()),
             "steps_most": stop.steps,
             "is_difference": self.other.is_some(),
-            "scope": scope::json(&Scope::of_runs(entry, plan)),
+            "scope": scope::json(&Scope::of_runs(entry, plan, self.data)),
             "against_scope": self.other_scope.as_ref().map(scope::json),
             "points": points.collect::<anyhow::Result<Vec<_>>>()?,
         }))

@@ -66,7 +66,7 @@ fn many_runs_name_swept_mistakes_and_faults_from_params_and_rates() {
     let axes = vec![axis("protocol", vec![1, 0]), axis("mishap-every", vec![0, 2_000_000])];
     let plan =
         Plan::new(entry.begin("loss=100").unwrap(), entry.measure.length, axes, 1, true).unwrap();
-    let scope = Scope::of_runs(entry, &plan);
+    let scope = Scope::of_runs(entry, &plan, None);
     assert_eq!(scope.mistakes.iter().map(|it| it.setting).collect::<Vec<_>>(), ["protocol=none"]);
     assert!(scope.settings.contains(&"protocol: two-phase commit, none".to_owned()), "{scope:?}");
     assert!(!scope.settings.contains(&"mistake: none".to_owned()), "{scope:?}");

@@ -13,11 +13,11 @@ pub mod ticks;
 
 pub use budgets::{NamedBudget, budgets, default_limits, read_limits};
 
-use crate::Entry;
 use crate::check::FaultParam;
 use crate::check::coverage::{Mistake, pairs};
 use crate::check::grid::Grid;
 use crate::check::small::Small;
+use crate::{Data, Entry};
 use kernel::decimal::thousands;
 use kernel::sweep::{Axis, Dial, Plan};
 use kernel::{Budget, Budgets, Param, Range, Rank};
@@ -85,8 +85,9 @@ impl Scope {
     }
 
     /// The scope of many runs, over all points of their plan.
-    pub fn of_runs(entry: &Entry, plan: &Plan) -> Scope {
-        let recipe = plan.recipe(0, 0);
+    pub fn of_runs(entry: &Entry, plan: &Plan, data: Option<&Data>) -> Scope {
+        let mut recipe = plan.recipe(0, 0);
+        take_size(entry, data, &mut recipe.params);
         let values = Values { entry, params: &recipe.params, axes: plan.axes() };
         let fault_params = entry.check.coverage.fault_params;
         let mut scope =
@@ -212,6 +213,16 @@ impl Mistake {
     pub fn repair(&self, entry: &Entry) -> Option<(usize, i64)> {
         let index = entry.params.iter().position(|param| param.key == self.param().0)?;
         Some((index, entry.params[index].read(self.fix).ok()?))
+    }
+}
+
+/// Puts the numbers of loaded data in the place of the parameters that they replace.
+pub fn take_size(entry: &Entry, data: Option<&Data>, params: &mut [i64]) {
+    let fixed = data.zip(entry.input.intake).map(|(data, intake)| (intake.fixes)(data));
+    for (key, number) in fixed.into_iter().flatten() {
+        if let Some(index) = entry.params.iter().position(|param| param.key == key) {
+            params[index] = number.map_or(entry.params[index].default, i64::from);
+        }
     }
 }
 
