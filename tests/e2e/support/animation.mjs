@@ -4,7 +4,8 @@ import { PNG } from "pngjs";
 
 import { openRoute, openStudio, playFor, until } from "./studio.mjs";
 
-const SIZE = { width: 1120, height: 700 };
+// In a lower window, the step after a choice covers the end of its sentence.
+const SIZE = { width: 1120, height: 780 };
 // More colours would only smooth the letters' edges, and make the file larger.
 const COLOURS = 64;
 // The colour of the pixels that are as in the frame before.
