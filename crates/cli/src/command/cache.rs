@@ -35,8 +35,8 @@ pub struct Cache {
     trace: PathBuf,
 
     /// Name the log's fields: in their order, as in `time,-,key,size`, or by name or number, as in
-    /// `key=asset,size=out`. Roles: key, request, query, host, method, status, size. Or give nginx's
-    /// `log_format`: its text, or the whole directive.
+    /// `key=asset,size=out`. Roles: key, request, query, host, method, status, size, time. Or give
+    /// nginx's `log_format`: its text, or the whole directive.
     #[arg(long, value_name = "FIELDS", allow_hyphen_values = true)]
     format: Option<Format>,
 

@@ -116,7 +116,7 @@ impl Lease {
             Some(worker) => worker.until = Some(until),
             None => match generator(number) {
                 Ok(generator) => {
-                    tracing::info!(number, "making ids under this worker number");
+                    tracing::info!(number, "making ids under this worker id");
                     *worker = Some(Worker { generator, number, until: Some(until) });
                     shared.leased.notify_waiters();
                 }

@@ -13,7 +13,8 @@ pub fn text(case: &CaseReport, seeds: usize) -> String {
         format!("  {wins} of {all}  all orders of up to three actions, under each seed\n")
     }));
     text.extend(
-        case.random.map(|(wins, all)| format!("  {wins} of {all}  random plays of three verbs\n")),
+        case.random
+            .map(|(wins, all)| format!("  {wins} of {all}  random plays of three actions\n")),
     );
     format!("{text}\n{}\n", case.link)
 }

@@ -49,7 +49,7 @@ pub struct Judge {
     #[arg(long)]
     json: bool,
 
-    /// Of an outage, also play all orders of up to three actions, and random verbs.
+    /// Of an outage, also play all orders of up to three of its actions, and random actions.
     #[arg(long)]
     orders: bool,
 

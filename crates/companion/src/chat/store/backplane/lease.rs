@@ -38,11 +38,11 @@ pub fn ids(connection: Connection) -> Result<Ids, getrandom::Error> {
                     RENEW
                 }
                 Ok(None) => {
-                    tracing::error!("all {WORKERS} worker numbers are in use");
+                    tracing::error!("all {WORKERS} worker ids are in use");
                     RETRY
                 }
                 Err(error) => {
-                    tracing::debug!(%error, "could not lease a worker number");
+                    tracing::debug!(%error, "could not lease a worker id");
                     RETRY
                 }
             };

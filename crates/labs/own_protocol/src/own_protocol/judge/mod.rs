@@ -84,7 +84,7 @@ fn decision(verdict: Verdict) -> Decision {
             VerdictKind::Passed | VerdictKind::Tested(_) => {
                 (verdict.verdict_kind.solves(), TESTED, if law == RUNS { &*note } else { "" })
             }
-            VerdictKind::Broken(breach) if breach.law == law => (false, "broken", &*breach.why),
+            VerdictKind::Broken(breach) if breach.law == law => (false, "violated", &*breach.why),
             VerdictKind::Broken(_) => (false, "not decided", ""),
         };
         (law.to_owned(), Finding::new(law, is_met, value.to_owned(), note.to_owned()))
