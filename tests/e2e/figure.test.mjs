@@ -343,6 +343,22 @@ test("on a phone, the picture does not cover the focus that goes back through th
   await close();
 });
 
+test("the figures are drawn before the event of printing ends, because the browser runs nothing after it", async () => {
+  const { page, complaints, close } = await newTab(STILL);
+  await page.goto(`${site}#/lab/index-pages?tab=lesson`);
+  await started(page);
+  const figures = page.locator("#app .lesson .figure");
+  await figures.last().waitFor();
+  const undrawn = await figures.evaluateAll((all) => {
+    const count = () => all.filter((it) => !it.querySelector(".fit svg.picture")).length;
+    const before = count();
+    dispatchEvent(new Event("beforeprint"));
+    return [before > 0, count()];
+  });
+  assert.deepEqual([undrawn, complaints], [[true, 0], []]);
+  await close();
+});
+
 test("a PDF from a slow computer has each figure as a still, although none was seen", async () => {
   const { page, complaints, close } = await newTab(STILL);
   await page.goto(`${site}#/lab/index-pages?tab=lesson`);

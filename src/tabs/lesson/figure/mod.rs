@@ -55,9 +55,14 @@ pub fn example(lab: LabRef, nth: usize, example: Example, shared: Shared) -> Htm
     html! { <LiveFigure {lab} id={format!("figure-{nth}")} {example} {shared} /> }
 }
 
-/// Tells all figures at once, so that Yew draws them without a pause. The browser would print in that pause.
+/// Draws all figures at once. Yew pauses after a slow frame, and the browser would print in that pause.
 pub fn print_all(is_printing: bool) {
     PRINTED.with_borrow(Vec::clone).iter().for_each(|figure| figure.emit(is_printing));
+    #[cfg(target_arch = "wasm32")]
+    {
+        let mut context = std::task::Context::from_waker(std::task::Waker::noop());
+        _ = std::pin::pin!(yew::scheduler::flush()).poll(&mut context);
+    }
 }
 
 #[derive(Properties, PartialEq)]
