@@ -103,7 +103,7 @@ test("a design on the board is reviewed and fixed", async () => {
 test("an interview runs from its questions to its report", async () => {
   await frontPage();
   await press(/^/, 'a[href="#/interview"]');
-  await press(/^Payment service/);
+  await press(/^Mock interview$/, '[aria-label="Mock interview: Payment service"]');
   await press(/worse/);
   await press(/^Next: Estimate$/);
   for (const nth of [1, 2, 3]) {

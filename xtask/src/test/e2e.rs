@@ -241,6 +241,6 @@ mod tests {
     fn a_file_is_found_by_path_name_or_beginning() {
         let count = |name| files(&Project::locate().unwrap(), name).map(|files| files.len()).ok();
         let names = ["tests/e2e/cdn.test.mjs", "cdn", "all_labs", "film"];
-        assert_eq!(names.map(count), [Some(1), Some(1), Some(3), None]);
+        assert_eq!(names.map(count), [Some(1), Some(1), Some(4), None]);
     }
 }

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { violations } from "./support/axe.mjs";
 import { keepFolds, started } from "./support/chromium.mjs";
 import { PROTOTYPES } from "./support/front_page.mjs";
-import { isOn, labs, link, openLab, tab } from "./support/lab.mjs";
+import { chosenLabs, isOn, link, openLab, tab } from "./support/lab.mjs";
 import { assertOnFirstScreen, button, choice, current, pinned, prove, says, step } from "./support/steps.mjs";
 import { newTab } from "./support/tabs.mjs";
 
@@ -14,13 +14,15 @@ const STILL = { reducedMotion: "reduce", viewport: { width: 1280, height: 800 } 
 const PHONE = { ...STILL, viewport: { width: 390, height: 844 }, colorScheme: "dark" };
 
 // The other two labs are editors.
-for (const { slug } of labs().filter(({ slug }) => !["whiteboard", "own-protocol"].includes(slug))) {
+for (const { slug } of chosenLabs().filter(({ slug }) => !["whiteboard", "own-protocol"].includes(slug))) {
   for (const options of PROTOTYPES.includes(slug) ? [PHONE, STILL] : [PHONE]) {
     test(`${slug}: each choice has its pinned verdict, on a first screen of ${options.viewport.width} pixels`, async () => {
       const { page, complaints, close } = await newTab(options);
       await keepFolds(page);
       await openLab(page, site, "tab=play", slug);
       const [broken, ...choices] = pinned(slug);
+      // Where the fault's harm is tolerated, no choice can end it.
+      const harmed = broken.standing === "TOLERATED" ? "the harm remains" : "failed in this run";
       const shown = [page.locator(".stage .fit"), page.locator(".play-outcome")];
       assert.equal(await current(page), "use");
       await assertOnFirstScreen(button(page, "use"), ...shown);
@@ -36,7 +38,7 @@ for (const { slug } of labs().filter(({ slug }) => !["whiteboard", "own-protocol
         await page.evaluate(() => scrollTo(0, 0));
         await assertOnFirstScreen(step(page, "fix"), ...shown);
         await choice(page, text).click();
-        await choice(page, text).filter({ hasText: isHarmful ? "failed in this run" : "survived this run" }).waitFor();
+        await choice(page, text).filter({ hasText: isHarmful ? harmed : "survived this run" }).waitFor();
         await assertOnFirstScreen(button(page, "prove"));
         await prove(page, headline);
         await page.evaluate(() => scrollTo(0, 0));
