@@ -242,6 +242,7 @@ impl Engine<'_> {
         self.system.machine_mut(id).is_behind = true;
         self.set_out(id, true);
         self.cancel_where(&|event| *event == Event::Notice(id));
+        self.resume_sync(id);
         self.facts.push(Fact::TookOver(heir));
         let log = std::mem::take(&mut self.system.shards[shard].log);
         if !log.is_empty() {

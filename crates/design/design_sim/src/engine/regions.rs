@@ -141,6 +141,12 @@ impl Engine<'_> {
         self.system.controls.0.alone.0.push(primary);
     }
 
+    /// A machine has reached its replicas again, or has lost its place as the primary.
+    pub(super) fn resume_sync(&mut self, machine: MachineId) {
+        self.cancel_where(&|event| *event == Event::StopSync(machine));
+        self.system.controls.0.alone.0.retain(|other| *other != machine);
+    }
+
     /// The number of writes that a partition keeps from their replicas, and of messages in outboxes.
     pub(super) fn stranded_writes(&self) -> usize {
         let shards = self.system.shards.iter().filter(|shard| self.is_split(shard.primary));
@@ -191,8 +197,7 @@ impl Engine<'_> {
         for shard in 0..self.system.shards.len() {
             let primary = self.system.shards[shard].primary;
             if !self.is_split(primary) {
-                self.cancel_where(&|event| *event == Event::StopSync(primary));
-                self.system.controls.0.alone.0.retain(|other| *other != primary);
+                self.resume_sync(primary);
             }
             if self.plan.site(self.plan.owner(primary)).spread > 1
                 && !self.system.machine(primary).is_dead

@@ -59,6 +59,10 @@ fn after_its_sync_timeout_a_partitioned_primary_acknowledges_alone() {
         play(&saving(store, &faults)).harm().lost
     };
     assert!(lost(2) == 0 && lost(6) > 0);
+    // A primary that was replaced meanwhile waits for its replicas when it is the primary again.
+    let faults = "'partition eu at 1s for 8s', 'kill db at 4s'";
+    let replaced = play(&saving(&format!("{store}, failover = '1s'"), faults));
+    assert!(replaced.state.system.controls.0.alone.0.is_empty());
 }
 
 #[test]
