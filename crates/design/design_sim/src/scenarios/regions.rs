@@ -29,7 +29,7 @@ fn a_partition_stops_the_writes_that_need_the_other_region() {
     // A synchronous write of the partition's last second is answered in time.
     for (store, share) in [("", 0.3), (", homes = true, sync = true", 0.205)] {
         let played = play(&saving(store, fault));
-        assert_near(played.share(Outcome::TimedOut), share, 0.016);
+        assert_near(played.share(Outcome::TimedOut), share, 0.011);
         assert!(played.why(Goal::Answered).starts_with("A partition kept db"));
     }
     let played = play(&saving(", homes = true", fault));
